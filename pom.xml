@@ -68,6 +68,8 @@
     <!-- Clients under test: an old one, and the tools, whose newest release on Central is this. -->
     <kafka-old.version>2.8.2</kafka-old.version>
     <kafka-tools.version>4.3.1</kafka-tools.version>
+    <!-- The version that kafka-streams ${kafka.version} is compiled against. -->
+    <streams-rocksdb.version>10.1.3</streams-rocksdb.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <!-- Maven plugins. -->
@@ -480,6 +482,7 @@
         <module>verification/it-kafka-2.8</module>
         <module>verification/it-kafka-tools</module>
         <module>verification/storage-faulty</module>
+        <module>verification/pipeline</module>
         <module>verification/harness</module>
         <module>verification/simulation</module>
         <module>verification/benchmarks</module>

@@ -6,7 +6,7 @@ root=$(cd "$(dirname "$0")/.." && pwd -P)
 module=$root/verification/$1
 jar() { ls -t "$module/target/gokafka-$1"-*.jar 2>/dev/null | head -n 1; }
 built=$(jar "$1")
-if [ -z "$built" ] || [ -n "$(find "$root/pom.xml" "$module/pom.xml" "$module/src/main" "$root"/modules/*/src/main -newer "$built" -type f | head -n 1)" ]; then
+if [ -z "$built" ] || [ -n "$(find "$root/pom.xml" "$module/pom.xml" "$root"/verification/*/src/main "$root"/modules/*/src/main -newer "$built" -type f | head -n 1)" ]; then
   echo "building verification/$1 ..." >&2
   "$root/mvnw" -q -f "$root/pom.xml" -pl "verification/$1" -am -DskipTests package >&2
   touch "$(jar "$1")" # Maven leaves a jar alone in which nothing has changed

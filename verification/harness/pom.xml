@@ -48,6 +48,18 @@
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-storage-faulty</artifactId>
     </dependency>
+    <!-- For its input and the names of its topics. Connect and Streams run in other processes. -->
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-pipeline</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

@@ -62,13 +62,14 @@ final class Attack {
         this.progress = progress;
         this.options = options;
         this.seed = seed;
-        Schedule schedule =
-                Schedule.of(seed, options.duration, options.storage().possible(faults));
+        Schedule schedule = options.isPipeline()
+                ? new Schedule(List.of()) // each round draws its own
+                : Schedule.of(seed, options.duration, options.storage().possible(faults));
         Path folder = options.directory.toAbsolutePath().resolve("seed-" + seed);
         this.evidence = new Evidence(seed, schedule, faults, history, folder, options.keep);
     }
 
-    Outcome run() throws IOException, InterruptedException {
+    Result run() throws IOException, InterruptedException {
         Folders.setAside(evidence.folder());
         Environment environment = Environment.of(options);
         try (Watchdog _ = Watchdog.of("seed " + seed, options.duration.plus(PATIENCE), evidence::writeUnended);
@@ -79,7 +80,7 @@ final class Attack {
                     evidence.folder(), number -> options.storage().isInRocksDb(number, seed));
             try (Cluster cluster = new Cluster(layout, network)) {
                 cluster.begin(options.brokers);
-                List<TopicPartition> partitions = createTopics(cluster);
+
                 try (Scout scout = new Scout(cluster)) {
                     Links links = new Links(network);
                     int victim = World.victim(options.brokers, new Random(seed));
@@ -91,7 +92,9 @@ final class Attack {
                             environment.clocks(),
                             victim,
                             what -> history.add(new Event.Fault(history.now(), "faults", what)));
-                    return attack(world, partitions);
+                    return options.isPipeline()
+                            ? new PipelineAttack(options, evidence, world, progress).run(environment.root())
+                            : attack(world, createTopics(cluster));
                 }
             }
         }

@@ -29,7 +29,7 @@ record Evidence(long seed, Schedule schedule, List<Fault> faults, History histor
     }
 
     /** Writes what came of it, and what clients saw unless all promises were kept: then the report alone remains. */
-    void write(Outcome outcome) throws IOException {
+    void write(Result outcome) throws IOException {
         Files.writeString(folder.resolve("report.txt"), outcome.line() + "\n" + outcome.text());
         if (outcome.holds() && !keep) {
             tidy();

@@ -85,7 +85,7 @@ public final class Main {
         List<Long> broken = new ArrayList<>();
         for (long seed = first; seed < first + options.seeds; seed++) {
             try {
-                Outcome outcome = new Attack(options, faults, seed, System.err::println).run();
+                Result outcome = new Attack(options, faults, seed, System.err::println).run();
                 System.out.println(outcome.line());
                 if (!outcome.holds()) {
                     broken.add(seed);
@@ -105,7 +105,8 @@ public final class Main {
         if (!broken.isEmpty()) {
             System.out.println("broken: " + broken + "; again: ./attack --seed " + broken.getFirst() + " --duration "
                     + options.duration.toSeconds() + "s --faults " + options.faults + " --brokers " + options.brokers
-                    + " --rate " + options.rate + " --storage " + options.storage + " --network " + options.network
+                    + " --workload " + options.workload + " --rate " + options.rate + " --storage " + options.storage
+                    + " --network " + options.network
                     + " --writable-within " + options.writableWithin.toSeconds() + "s --equal-within "
                     + options.equalWithin.toSeconds() + "s");
         }

@@ -36,6 +36,12 @@ final class Options {
     String faults = "all";
 
     @Parameter(
+            names = "--workload",
+            description =
+                    "who uses the cluster: clients (producers, consumers, groups) or pipeline (Kafka Connect and Kafka Streams)")
+    String workload = "clients";
+
+    @Parameter(
             names = "--writable-within",
             description = "how long after the last fault every partition must take records, at most 1m",
             converter = Time.class)
@@ -52,7 +58,9 @@ final class Options {
     @Parameter(names = "--brokers", description = "how many brokers the cluster begins with, 1 to 5")
     int brokers = 3;
 
-    @Parameter(names = "--rate", description = "records a second that all producers together send")
+    @Parameter(
+            names = "--rate",
+            description = "records a second that all producers together send; of a pipeline, words")
     int rate = 500;
 
     @Parameter(
@@ -98,10 +106,18 @@ final class Options {
         require(gaps >= 0 && gaps <= 1000, "--gaps must be 0 to 1000, not " + gaps);
         require(rate >= 1 && rate <= 100_000, "--rate must be 1 to 100000, not " + rate);
         require(duration.compareTo(Duration.ofSeconds(1)) >= 0, "--duration must be 1s or more");
+        require(
+                workload.equals("clients") || isPipeline(),
+                "--workload must be clients or pipeline, not '" + workload + "'");
+        require(!isPipeline() || (!dryRun && gaps == 0), "--dry-run and --gaps go with --workload clients only");
         var _ = storage();
         require(
                 network.equals("auto") || network.equals("namespaces") || network.equals("proxy"),
                 "--network must be auto, namespaces or proxy, not '" + network + "'");
+    }
+
+    boolean isPipeline() {
+        return workload.equals("pipeline");
     }
 
     /** What the brokers keep their logs in. */

@@ -27,13 +27,15 @@ record Outcome(
         Duration writableAgain,
         Duration equalAgain,
         String text,
-        Path folder) {
-    boolean holds() {
+        Path folder)
+        implements Result {
+    @Override
+    public boolean holds() {
         return verdict.holds() && wrong.isEmpty();
     }
 
-    /** One line for people. */
-    String line() {
+    @Override
+    public String line() {
         return String.format(
                 Locale.ROOT,
                 "seed %d: %s; %d faults; writable again after %.1f s, equal after %.1f s; %s%s",

@@ -30,6 +30,7 @@ public final class Driver {
     private final List<String> unexpectedEnds = new ArrayList<>();
     private final List<String> unready = new ArrayList<>();
     private final Map<Node, Long> restarts = new HashMap<>();
+    private int settled;
 
     public Driver(World world) {
         this.world = world;
@@ -37,7 +38,7 @@ public final class Driver {
     }
 
     /**
-     * Runs a schedule to its end, then heals what is left, and waits for the brokers.
+     * Runs a schedule to its end, then heals what is left, and waits for the brokers. Another schedule may follow.
      *
      * @param whenHealed what is done as soon as nothing is in the way any more: brokers that were down have only been started then
      */
@@ -120,9 +121,9 @@ public final class Driver {
     }
 
     private void settle() throws IOException {
-        for (Fault.Ongoing fault : begun) {
+        while (settled < begun.size()) {
             try {
-                fault.settle();
+                begun.get(settled++).settle();
             } catch (IllegalStateException e) {
                 unready.add("after all faults: " + e.getMessage());
             }

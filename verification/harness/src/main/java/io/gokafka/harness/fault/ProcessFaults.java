@@ -141,7 +141,7 @@ final class ProcessFaults {
                         (w, r) -> w.scout().metadataLeader()),
                 killOf(
                         "kill-coordinator",
-                        "SIGKILL of a groups' coordinator",
+                        "SIGKILL of a coordinator of groups or transactions",
                         (w, r) -> w.scout().aCoordinator(r)),
                 new KillMany("kill-some", "SIGKILL of one or more at once", false),
                 new KillMany("kill-all", "SIGKILL of all brokers at once", true),

@@ -73,9 +73,10 @@ public final class Scout implements AutoCloseable {
         return metadata().flatMap(Metadata.Result::metadataLeader).flatMap(this::active);
     }
 
-    /** The running leader of some partition of the consumer groups' offsets. */
+    /** A running coordinator of groups or of transactions. */
     Optional<Node> aCoordinator(Random random) {
-        List<Node> leaders = leaders(topic -> topic.name().equals("__consumer_offsets"));
+        List<Node> leaders = leaders(topic ->
+                topic.name().equals("__consumer_offsets") || topic.name().equals("__transaction_state"));
         return leaders.isEmpty() ? Optional.empty() : Optional.of(leaders.get(random.nextInt(leaders.size())));
     }
 

@@ -6,7 +6,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /** Keeps clients from telling at length of failures that a history has anyway. */
-final class ClientLogs {
+public final class ClientLogs {
     /** Kept here, as the logging would forget loggers, with their levels, that nobody holds. */
     private static final List<Logger> QUIET = Stream.of("org.apache.kafka", "io.gokafka", "io.grpc", "io.netty")
             .map(Logger::getLogger)
@@ -15,7 +15,7 @@ final class ClientLogs {
     private ClientLogs() {}
 
     /** From now on; may be called again. */
-    static void quiet() {
+    public static void quiet() {
         QUIET.forEach(logger -> logger.setLevel(Level.OFF));
     }
 }
