@@ -1,6 +1,7 @@
 package io.gokafka.distribution.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -8,6 +9,7 @@ import io.gokafka.distribution.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -145,6 +147,18 @@ class TransactionIT {
             producer.abortTransaction();
         }
         assertEquals(List.of("committed"), Reading.values(Reading.committed(kafka, out, 0)));
+    }
+
+    @Test
+    void coordinatorsTopicIsInternalSoThatPatternsLeaveItOut() {
+        producer(Kafka.name("t")).close();
+        try (Admin admin = kafka.admin()) {
+            Await.until(
+                    "the topic is described as internal",
+                    Kafka.PATIENCE,
+                    () -> Kafka.describe(admin, "__transaction_state").isInternal());
+            assertFalse(Kafka.get(admin.listTopics().names()).contains("__transaction_state"));
+        }
     }
 
     @Test

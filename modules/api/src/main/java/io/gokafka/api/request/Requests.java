@@ -26,4 +26,12 @@ public interface Requests {
     default List<Feature> features() {
         return List.of();
     }
+
+    /**
+     * Whether requests are served, told without waiting. A broker that starts up or shuts down fails all of them with
+     * {@link ErrorCode#UNAVAILABLE}. True when that is not known, as on a client.
+     */
+    default boolean isOpen() {
+        return true;
+    }
 }

@@ -52,7 +52,7 @@ public final class RequestRouter implements Requests {
         failures = null;
     }
 
-    /** Whether requests are served. */
+    @Override
     public boolean isOpen() {
         return failures != null;
     }

@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka.cluster;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Api;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The APIs of brokers, topics, settings, logs and producers. */
@@ -11,8 +12,14 @@ public final class ClusterApis {
 
     /** All of them. */
     public static List<Api<?>> all(Requests requests, TopicDirectory topics) {
+        List<Api<?>> all = new ArrayList<>();
+        all.add(new MetadataApi(requests));
+        admin(requests, topics).forEach(api -> all.add(new AdminApi<>(requests, api)));
+        return List.copyOf(all);
+    }
+
+    private static List<Api<?>> admin(Requests requests, TopicDirectory topics) {
         return List.of(
-                new MetadataApi(requests),
                 new DescribeClusterApi(requests),
                 new DescribeQuorumApi(requests),
                 new DescribeTopicPartitionsApi(requests),

@@ -60,6 +60,9 @@ final class MetadataApi implements Api<MetadataRequestData> {
     @Override
     public CompletableFuture<MetadataResponseData> answer(MetadataRequestData request, Call call) {
         boolean all = wantsAll(request, call);
+        if (all && !requests.isOpen()) {
+            return AdminApi.notOpen(); // clients would take an answer for "there are no topics"
+        }
         List<MetadataRequestTopic> topics = all ? List.of() : request.topics();
         if (topics.stream().filter(topic -> topic.name() == null).count() > MOST_WITHOUT_NAME) {
             return CompletableFuture.failedFuture(new ConnectionEndException(
@@ -155,7 +158,7 @@ final class MetadataApi implements Api<MetadataRequestData> {
         return new MetadataResponseTopic()
                 .setName(topic.name())
                 .setTopicId(Uuids.of(topic.id()))
-                .setIsInternal(isInternal(topic.name()))
+                .setIsInternal(TopicNames.isInternal(topic.name()))
                 .setPartitions(topic.partitions().stream()
                         .map(partition -> partition(brokers.view(partition)))
                         .toList());
@@ -172,16 +175,11 @@ final class MetadataApi implements Api<MetadataRequestData> {
                 .setOfflineReplicas(view.offline());
     }
 
-    /** Kafka says so of those topics only that clients know of. */
-    static boolean isInternal(String topic) {
-        return topic.equals(TopicNames.CONSUMER_OFFSETS);
-    }
-
     private static MetadataResponseTopic failed(@Nullable String name, Failure failure) {
         return new MetadataResponseTopic()
                 .setName(name)
                 .setErrorCode(KafkaErrors.metadata(failure.code()).code())
-                .setIsInternal(name != null && isInternal(name));
+                .setIsInternal(name != null && TopicNames.isInternal(name));
     }
 
     /** Nothing is known: without brokers in it, clients keep to what they have, and ask again. */

@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.transport.kafka.api.AuthorizedOperations;
@@ -107,7 +108,7 @@ final class TopicPage {
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(topic.name())
                 .setTopicId(Uuids.of(topic.id()))
-                .setIsInternal(MetadataApi.isInternal(topic.name()))
+                .setIsInternal(TopicNames.isInternal(topic.name()))
                 .setTopicAuthorizedOperations(AuthorizedOperations.topic(true))
                 .setPartitions(partitions.stream()
                         .map(partition -> describe(brokers.view(partition)))
@@ -131,7 +132,7 @@ final class TopicPage {
     private static DescribeTopicPartitionsResponseTopic failed(String name, Errors error) {
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(name)
-                .setIsInternal(MetadataApi.isInternal(name))
+                .setIsInternal(TopicNames.isInternal(name))
                 .setErrorCode(error.code());
     }
 

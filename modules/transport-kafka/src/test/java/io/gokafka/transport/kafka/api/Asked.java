@@ -20,6 +20,7 @@ public final class Asked implements Requests {
     private final List<Answer<?>> answers = new CopyOnWriteArrayList<>();
 
     private final List<Feature> features = new CopyOnWriteArrayList<>();
+    private volatile boolean isOpen = true;
 
     private record Answer<Q>(Class<Q> kind, Function<Q, ? extends Response> answer) {
         boolean fits(Request<?> request) {
@@ -49,6 +50,17 @@ public final class Asked implements Requests {
     @Override
     public List<Feature> features() {
         return List.copyOf(features);
+    }
+
+    /** Behaves as a broker that is starting up. */
+    public Asked starting() {
+        isOpen = false;
+        return failing(ErrorCode.UNAVAILABLE);
+    }
+
+    @Override
+    public boolean isOpen() {
+        return isOpen;
     }
 
     /** Fails all requests. */

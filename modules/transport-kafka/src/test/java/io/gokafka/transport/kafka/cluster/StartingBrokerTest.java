@@ -1,0 +1,35 @@
+package io.gokafka.transport.kafka.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.Asked;
+import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.ConnectionEndException;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.junit.jupiter.api.Test;
+
+/** A broker that is starting up gives no answer that a client would take for final. */
+class StartingBrokerTest {
+    private final Asked broker = new Asked().starting();
+
+    private static <Q extends ApiMessage> void assertClosesTheConnection(Api<Q> api, Q request)
+            throws InterruptedException {
+        Call call = new Call(api.newest(), RequestContext.LOCAL, () -> {});
+        assertInstanceOf(ConnectionEndException.class, api.answer(request, call).exceptionNow());
+    }
+
+    @Test
+    void adminClientHasToTryAgain() throws InterruptedException {
+        assertClosesTheConnection(
+                new AdminApi<>(broker, new DescribeClusterApi(broker)), new DescribeClusterRequestData());
+    }
+
+    @Test
+    void listOfTopicsIsNotAnEmptyOne() throws InterruptedException {
+        assertClosesTheConnection(new MetadataApi(broker), new MetadataRequestData().setTopics(null));
+    }
+}
