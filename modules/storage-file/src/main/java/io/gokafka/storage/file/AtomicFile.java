@@ -37,7 +37,10 @@ record AtomicFile(Path directory, String name, int magic) {
      */
     Optional<ByteBuffer> read() {
         try {
-            return Optional.of(Checksummed.content(magic, Files.readAllBytes(path())));
+            Path path = path();
+            return DiskFiles.isAbsent(path)
+                    ? Optional.empty()
+                    : Optional.of(Checksummed.content(magic, Files.readAllBytes(path)));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
@@ -50,7 +53,9 @@ record AtomicFile(Path directory, String name, int magic) {
     /** Replaces the content, durably. */
     void replace(ByteBuffer content) throws IOException {
         Path temporary = directory.resolve(name + TEMPORARY);
-        Files.deleteIfExists(temporary);
+        if (!DiskFiles.isAbsent(temporary)) {
+            Files.delete(temporary);
+        }
         DiskFiles.createFile(temporary);
         DiskFiles.writeSynced(temporary, Checksummed.frame(magic, content));
         Files.move(temporary, path(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
@@ -96,6 +97,14 @@ final class DiskFiles {
         }
     }
 
+    /**
+     * Whether nothing has this name. The JDK's other ways to ask either take each error for "no such file", or make two stack traces,
+     * which cost more than the rest of opening an empty log.
+     */
+    static boolean isAbsent(Path path) throws IOException {
+        return path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class) == null;
+    }
+
     static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.toList();
@@ -106,6 +115,9 @@ final class DiskFiles {
 
     /** Deletes a directory and all that is in it; nothing happens when it is not there. */
     static void deleteTree(Path directory) throws IOException {
+        if (isAbsent(directory)) {
+            return;
+        }
         try (Stream<Path> tree = Files.walk(directory)) {
             for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(path);

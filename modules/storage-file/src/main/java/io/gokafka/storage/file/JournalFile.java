@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread at a time writes. What is owed is looked at by any.
  */
 final class JournalFile {
-    private static final int LOGS_A_THREAD = 16;
-    private static final int MOST_THREADS = 16;
 
     private final Path directory;
     private final Path path;
@@ -84,7 +82,7 @@ final class JournalFile {
         // A copy: once the last is settled, the file may be written again.
         Queue<Map.Entry<LogId, LogChanges>> left =
                 new ConcurrentLinkedQueue<>(Map.copyOf(owed).entrySet());
-        int threads = Math.clamp(left.size() / LOGS_A_THREAD, 1, MOST_THREADS);
+        int threads = ParallelSyncs.threadsFor(left.size());
         for (int i = 0; i < threads; i++) {
             helpers.execute(() -> settle(left));
         }

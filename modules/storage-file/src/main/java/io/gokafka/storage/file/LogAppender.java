@@ -18,6 +18,9 @@ import java.util.List;
  * <p>For the one thread that changes the log.
  */
 final class LogAppender {
+    /** A lone batch up to this size takes none of the large {@link WriteBuffers}: thousands of logs may begin a term at once. */
+    private static final int SMALL_BATCH = 4 << 10;
+
     private final LogContext context;
     private final LogState state;
     private final LogChanges changes;
@@ -107,6 +110,10 @@ final class LogAppender {
     }
 
     private void writeBytes(Segment segment, long start, List<RecordBatch> run) throws IOException {
+        if (run.size() == 1 && run.getFirst().sizeInBytes() <= SMALL_BATCH) {
+            segment.write(run.getFirst().buffer().slice(), start);
+            return;
+        }
         ByteBuffer gathered = context.shared().buffers().take();
         long position = start;
         for (RecordBatch batch : run) {

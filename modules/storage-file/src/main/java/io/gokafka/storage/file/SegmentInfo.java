@@ -1,7 +1,6 @@
 package io.gokafka.storage.file;
 
 import io.gokafka.api.storage.support.RollRule;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -39,6 +38,11 @@ record SegmentInfo(long serial, long baseIndex, long baseOffset, long size, long
     }
 
     private String stem() {
-        return String.format(Locale.ROOT, "%020d-%020d-%06d", baseOffset, baseIndex, serial);
+        return padded(baseOffset, 20) + "-" + padded(baseIndex, 20) + "-" + padded(serial, 6);
+    }
+
+    private static String padded(long number, int width) {
+        String digits = Long.toString(number);
+        return "0".repeat(Math.max(0, width - digits.length())) + digits;
     }
 }

@@ -38,7 +38,7 @@ final class SegmentScan {
 
     private final Segment segment;
     private final long fileSize;
-    private final ByteBuffer window = ByteBuffer.allocate(WINDOW);
+    private final ByteBuffer window;
     private final SparseIndex index;
     private final List<TermStart> terms = new ArrayList<>();
     private long windowStart;
@@ -51,7 +51,7 @@ final class SegmentScan {
         this.fileSize = fileSize;
         this.place = segment.start();
         this.index = new SparseIndex(segment.start(), indexInterval);
-        window.limit(0);
+        this.window = ByteBuffer.allocate((int) Math.min(WINDOW, fileSize)).limit(0);
     }
 
     static Found scan(Segment segment, long fileSize, long indexInterval) throws IOException {

@@ -35,7 +35,7 @@ final class SyncedMark {
 
     /** Notes that a segment is on disk up to a position. */
     void synced(Segment segment, long position) throws IOException {
-        if (!exists && Files.notExists(file.path())) {
+        if (!exists && DiskFiles.isAbsent(file.path())) {
             DiskFiles.createFile(file.path());
         }
         exists = true;
@@ -59,6 +59,9 @@ final class SyncedMark {
     /** Up to which position a segment is known to have been synced; 0 when nothing is known. */
     static long read(Path directory, Segment segment) throws IOException {
         try {
+            if (DiskFiles.isAbsent(file(directory))) {
+                return 0;
+            }
             ByteBuffer content = Checksummed.content(MAGIC, Files.readAllBytes(file(directory)));
             return content.getLong() == segment.serial() ? content.getLong() : 0;
         } catch (NoSuchFileException | IllegalArgumentException torn) {

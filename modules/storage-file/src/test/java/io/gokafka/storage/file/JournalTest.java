@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.LogId;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
@@ -29,6 +30,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +76,43 @@ class JournalTest {
             LogFiles.fill(store, 1, 1);
             assertEquals(List.of("0", "1", "2"), found(withoutSegment("lost")));
             assertEquals(List.of("0", "1", "2", "3"), found(files.copyTo(root.resolve("killed"))));
+        }
+    }
+
+    @Test
+    void moreLogsThanOpenFilesGetTheirInterleavedPiecesBack() throws IOException {
+        List<LogId> logs =
+                IntStream.range(0, 64).mapToObj(i -> new LogId("topic-" + i)).toList();
+        Path lost = root.resolve("lost");
+        try (FileStorage storage = files.open(JOURNAL, "64MiB")) {
+            List<ReplicaStore> stores = logs.stream()
+                    .map(log -> storage.open(log, LogConfig.DEFAULT))
+                    .toList();
+            for (int index = 1; index <= 3; index++) { // 19 MB, more than a start gathers at once
+                for (ReplicaStore store : stores) {
+                    store.log().append(index, List.of(Batches.ofSize(1, 100_000)));
+                    store.log().sync();
+                }
+            }
+            copyWithEmptySegments(lost);
+        }
+
+        try (FileStorage storage = new LogFiles(lost).open(FileSettings.MAX_OPEN_FILES.name(), "16")) {
+            for (LogId log : logs) {
+                assertEquals(
+                        3, storage.open(log, LogConfig.DEFAULT).log().bounds().lastIndex(), log.value());
+            }
+        }
+    }
+
+    private void copyWithEmptySegments(Path target) throws IOException {
+        try (Stream<Path> all = Files.walk(files.root())) {
+            for (Path path : all.toList()) {
+                Path copy = Files.copy(path, target.resolve(files.root().relativize(path)));
+                if (copy.toString().endsWith(".log")) {
+                    Files.write(copy, new byte[0]);
+                }
+            }
         }
     }
 
