@@ -55,6 +55,12 @@ public record ClusterImage(
         public int hashCode() {
             return (31 * topic.hashCode() + partition) * 0x9E3779B9;
         }
+
+        /** Written out: the generated one is slow until the JIT's last tier has it, and a start looks up thousands of keys. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof PartitionKey key && partition == key.partition && topic.equals(key.topic);
+        }
     }
 
     /**

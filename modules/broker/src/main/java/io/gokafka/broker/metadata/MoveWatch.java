@@ -75,8 +75,10 @@ public final class MoveWatch implements AutoCloseable {
         Map<BrokerId, Set<UUID>> topics = new HashMap<>();
         for (ClusterImage.Topic topic : image.topics().values()) {
             for (int p = 0; p < topic.partitionCount(); p++) {
-                ClusterImage.Leader leader = image.leaders().get(new PartitionKey(topic.id(), p));
-                if (topic.placements().get(p).isMoving() && leader != null) {
+                ClusterImage.Leader leader = topic.placements().get(p).isMoving()
+                        ? image.leaders().get(new PartitionKey(topic.id(), p))
+                        : null;
+                if (leader != null) {
                     topics.computeIfAbsent(leader.broker(), b -> new HashSet<>())
                             .add(topic.id());
                 }

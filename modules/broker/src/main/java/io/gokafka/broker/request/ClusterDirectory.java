@@ -88,6 +88,18 @@ public final class ClusterDirectory {
                 image -> leader(topic, partition).filter(wanted::equals).isPresent(), atMost);
     }
 
+    /** Whether each partition has a leader that can be reached. Begins with the last partition, which is opened last. */
+    boolean isLed(ClusterImage.Topic topic) {
+        for (int p = topic.partitionCount() - 1; p >= 0; p--) {
+            if (leader(topic, p, own(topic, p))
+                    .filter(l -> isReachable(l.broker()))
+                    .isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** A topic with its partitions and their leaders. */
     public Metadata.Topic describe(ClusterImage.Topic topic) {
         return describe(topic, false);

@@ -3,7 +3,6 @@ package io.gokafka.broker.request;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -11,7 +10,6 @@ import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.peer.MetadataLeader;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -118,10 +116,6 @@ final class TopicCreation implements BlockingHandler<CreateTopic, CreateTopic.Re
     }
 
     private boolean hasLeaders(String name) {
-        List<Metadata.Partition> partitions = metadata.image()
-                .topic(name)
-                .map(topic -> directory.describe(topic).partitions())
-                .orElse(List.of());
-        return partitions.stream().allMatch(p -> p.leader().isPresent());
+        return metadata.image().topic(name).map(directory::isLed).orElse(true);
     }
 }
