@@ -23,6 +23,7 @@ final class Cases {
         cases.add(new ConsumeCase(100));
         cases.add(new ConsumeCase(1_000));
         cases.addAll(List.of(LatencyCase.values()));
+        cases.add(new CommitLatencyCase());
         cases.add(LifeCase.MEMORY_LOADED);
         cases.add(LifeCase.START);
         cases.add(LifeCase.FAILOVER);

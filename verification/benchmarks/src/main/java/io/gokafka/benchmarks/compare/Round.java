@@ -129,7 +129,7 @@ final class Round implements AutoCloseable {
 
     /** CPU time of all brokers. */
     Duration cpu() {
-        return peer.nodes().stream().map(Node::cpu).reduce(Duration.ZERO, Duration::plus);
+        return peer.cpu();
     }
 
     /** Resident memory of a broker, on average; mebibytes. */

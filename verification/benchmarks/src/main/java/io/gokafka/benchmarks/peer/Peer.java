@@ -5,6 +5,7 @@ import java.net.BindException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,11 @@ public final class Peer implements AutoCloseable {
     /** Its brokers. */
     public List<Node> nodes() {
         return nodes;
+    }
+
+    /** CPU time of all brokers since their last start. */
+    public Duration cpu() {
+        return nodes.stream().map(Node::cpu).reduce(Duration.ZERO, Duration::plus);
     }
 
     /**
