@@ -100,7 +100,7 @@ final class PipelineAttack {
             do {
                 long millis = Math.clamp((end - System.nanoTime()) / 1_000_000, 1_000, ROUND.toMillis());
                 driver.run(schedule(applications, millis, random), millis, () -> {});
-                awaitMore(applications, reader);
+                awaitOutput(applications, reader, text);
                 progress.accept("attack: " + driver.begun() + " faults, " + reader.matched() + " right records, "
                         + reader.missing() + " to come");
             } while (end - System.nanoTime() > 0 && reader.violations().isEmpty());
@@ -124,6 +124,15 @@ final class PipelineAttack {
         }
         items.sort(Comparator.comparingLong(Schedule.Item::beginMillis));
         return new Schedule(items);
+    }
+
+    /** Waits until the applications have caught up, so that the next faults meet them at work. */
+    private void awaitOutput(Applications applications, OutputReader reader, Text text)
+            throws IOException, InterruptedException {
+        long due = (reader.matched() + reader.missing()) * text.linesUntil(System.currentTimeMillis()) / text.lines();
+        while (!isOver(reader) && reader.matched() < due) {
+            awaitMore(applications, reader);
+        }
     }
 
     /** Waits until the output has grown since the last look. */

@@ -54,6 +54,11 @@ public record Text(long seed, long startMillis, long intervalMillis, long lines)
                         .toList());
     }
 
+    /** How many lines of each partition are due at a time of the wall clock. */
+    public long linesUntil(long millis) {
+        return Math.min(lines, (millis - startMillis) / intervalMillis);
+    }
+
     /** The settings of a connector that writes this text. */
     public Map<String, String> settings() {
         return Map.of(

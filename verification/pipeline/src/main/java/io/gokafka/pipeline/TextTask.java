@@ -37,7 +37,7 @@ public final class TextTask extends SourceTask {
     @Override
     public List<SourceRecord> poll() throws InterruptedException {
         Thread.sleep(POLL_INTERVAL);
-        long due = Math.min(text.lines(), (System.currentTimeMillis() - text.startMillis()) / text.intervalMillis());
+        long due = text.linesUntil(System.currentTimeMillis());
         List<SourceRecord> records = new ArrayList<>();
         for (; next < due && records.size() < MAX_RECORDS; next++) {
             Text.Line line = text.line(partition, next);
