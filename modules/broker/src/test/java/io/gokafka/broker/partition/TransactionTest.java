@@ -27,6 +27,7 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -220,6 +221,40 @@ final class TransactionTest {
         world.group().commit();
         Await.result(deleted);
         assertEquals(2, world.partition().reader().logStartOffset());
+    }
+
+    @Test
+    void aTransactionStaysOpenWhenItsFirstRecordsAreDeleted() {
+        begin(7, 0, "a");
+        Await.result(send(batch(7, 0, 1, "b")));
+        Await.result(world.partition().deleteRecords(1, PartitionWorld.LONG));
+
+        assertEquals(1, stable(), "never below the start of the log");
+        assertEquals(List.of(), read(1, Isolation.READ_COMMITTED));
+        Await.result(end(7, 0, false, 1));
+        assertEquals(3, stable());
+        assertEquals(List.of(new AbortedTransaction(7, 0)), aborted(1));
+    }
+
+    @Test
+    void aSnapshotBringsOpenAndAbortedTransactionsToANewReplica() {
+        PartitionState leader = new PartitionState(InstantSource.fixed(Instant.EPOCH));
+        List<RecordBatch> log = List.of(
+                batch(7, 0, 0, "open"),
+                batch(8, 0, 0, "aborted"),
+                new TransactionMarker(8, EPOCH, false, 3, 1).toBatch(TestBatches.TIME));
+        for (int offset = 0; offset < log.size(); offset++) {
+            log.get(offset).assign(offset, 1);
+            leader.apply(log.get(offset));
+        }
+
+        PartitionState added = new PartitionState(InstantSource.fixed(Instant.EPOCH));
+        added.restore(leader.image());
+
+        assertEquals(0, added.transactions().firstOpenOffset());
+        assertEquals(
+                List.of(new TransactionTable.Aborted(8, 1, 2, 0)),
+                added.transactions().aborted(0, 3));
     }
 
     @Test
