@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +21,9 @@ import java.util.stream.Stream;
 public final class Applications implements AutoCloseable {
     private static final int INSTANCES = 2;
     private static final Duration REST_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A status whose first state, that of the connector or task itself, is FAILED. */
+    private static final Pattern FAILED = Pattern.compile("[^}]*\"state\":\"FAILED\"");
 
     private final List<Application> workers = new ArrayList<>();
     private final List<Application> streams = new ArrayList<>();
@@ -66,7 +71,7 @@ public final class Applications implements AutoCloseable {
 
     /** Whether the next worker in turn has started. */
     public boolean isConnectReady() throws InterruptedException {
-        return send("GET", "/health", "");
+        return send("GET", "/health", "").isPresent();
     }
 
     /** Creates the connector, and says whether Connect has taken it. */
@@ -74,16 +79,30 @@ public final class Applications implements AutoCloseable {
         String json = ApplicationSettings.connector(text).entrySet().stream()
                 .map(setting -> "\"" + setting.getKey() + "\":\"" + setting.getValue() + "\"")
                 .collect(Collectors.joining(",", "{", "}"));
-        return send("PUT", "/connectors/text/config", json);
+        return send("PUT", "/connectors/text/config", json).isPresent();
     }
 
     /** Starts again what has ended or failed. Connect fails a task whose transaction has timed out, and leaves it to the operator. */
     public void revive() throws IOException, InterruptedException {
         start();
-        var _ = send("POST", "/connectors/text/restart?includeTasks=true&onlyFailed=true", "");
+        // One by one: a request for all goes through the config topic, and Connect 4.4 refuses it for good
+        // on a worker that has lost and regained the group's leadership.
+        restartIfFailed("/connectors/text");
+        for (int task = 0; task < Text.PARTITIONS; task++) {
+            restartIfFailed("/connectors/text/tasks/" + task);
+        }
     }
 
-    private boolean send(String method, String path, String json) throws InterruptedException {
+    private void restartIfFailed(String path) throws InterruptedException {
+        if (send("GET", path + "/status", "")
+                .filter(status -> FAILED.matcher(status).lookingAt())
+                .isPresent()) {
+            var _ = send("POST", path + "/restart", "");
+        }
+    }
+
+    /** The answer of the next worker in turn; empty unless the request has succeeded. */
+    private Optional<String> send(String method, String path, String json) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(
                         restAddresses.get(requests++ % INSTANCES).resolve(path))
                 .timeout(REST_TIMEOUT)
@@ -91,9 +110,10 @@ public final class Applications implements AutoCloseable {
                 .method(method, HttpRequest.BodyPublishers.ofString(json))
                 .build();
         try {
-            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() / 100 == 2;
+            HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+            return answer.statusCode() / 100 == 2 ? Optional.of(answer.body()) : Optional.empty();
         } catch (IOException e) {
-            return false; // the worker is starting or rebalancing, and the caller asks again
+            return Optional.empty(); // the worker is starting or rebalancing, and the caller asks again
         }
     }
 
