@@ -21,9 +21,12 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 @NullMarked
 final class KafkaCluster implements ParameterResolver {
-    /** Brokers with the settings that these tests need: what takes long by default is short. */
+    /** Brokers with the settings that these tests need: what takes long by default is short, and there is a second listener. */
     static final String[] SETTINGS = {
-        "group-session-timeout=6s", "group-heartbeat-interval=1s", "retention-check-interval=1s"
+        "group-session-timeout=6s",
+        "group-heartbeat-interval=1s",
+        "retention-check-interval=1s",
+        "kafka-listeners=outside://127.0.0.1:0"
     };
 
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(KafkaCluster.class);

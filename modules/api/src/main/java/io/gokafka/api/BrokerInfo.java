@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param number its number in this cluster, from 1, given at its first join and never reused; protocols that want
  *     numeric node ids use it
  * @param endpoints the advertised address of each of its listeners, by transport name ({@code grpc}, {@code kafka}), and
- *     {@code http} and {@code raft}
+ *     {@code http} and {@code raft}; a transport's further listeners have names such as {@code kafka.outside}
  * @param alive whether the broker that answers could reach it when it answered
  * @param leaving whether it is being removed from the cluster: until that is done, or given up, it gets no replicas
  */

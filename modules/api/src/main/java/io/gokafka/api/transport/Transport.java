@@ -1,6 +1,7 @@
 package io.gokafka.api.transport;
 
 import io.gokafka.api.HostPort;
+import java.util.Map;
 
 /**
  * A running listener. A transport holds codec and mapping, no policy.
@@ -18,6 +19,14 @@ public interface Transport extends AutoCloseable {
 
     /** What clients and other brokers are told to connect to. */
     HostPort advertisedAddress();
+
+    /**
+     * The advertised addresses of further listeners, by their names: lower case, at most 32 characters. A broker's description has each
+     * under the transport's name, a dot and its own name, as {@code kafka.outside}. A broker has at most 32 addresses in all.
+     */
+    default Map<String, HostPort> namedListeners() {
+        return Map.of();
+    }
 
     /** Takes no new requests, lets those in progress end within a few seconds, and releases the address. */
     @Override

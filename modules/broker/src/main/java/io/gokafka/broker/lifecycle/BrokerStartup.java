@@ -101,6 +101,7 @@ public final class BrokerStartup {
                     router, plugins.settings(), config.limits().maxRequestBytes(), topics);
             Transport transport = parts.add("transport " + provider.name(), provider.start(context));
             endpoints.put(provider.name(), transport.advertisedAddress());
+            transport.namedListeners().forEach((name, address) -> endpoints.put(provider.name() + "." + name, address));
         }
         endpoints.put(BrokerInfo.HTTP, config.listeners().httpAdvertised(http.boundAddress()));
         endpoints.put(BrokerInfo.RAFT, config.listeners().raftAdvertised());

@@ -14,23 +14,24 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The brokers as Kafka clients see them: by number, at the address of the Kafka listener. Immutable. */
+/** The brokers as a Kafka client sees them: by number, at their addresses for the listener that it has connected to. Immutable. */
 public final class KafkaBrokers {
     /** No such broker. */
     public static final int NONE = -1;
 
-    /** Name of the listener in a broker's description. */
-    public static final String ENDPOINT = "kafka";
-
     private final Map<BrokerId, BrokerInfo> byId;
     private final Map<Integer, BrokerId> byNumber;
     private final List<Node> nodes;
+    private final String endpoint;
     private final Optional<BrokerId> metadataLeader;
 
-    private KafkaBrokers(List<BrokerInfo> brokers, Optional<BrokerId> metadataLeader) {
+    private KafkaBrokers(List<BrokerInfo> brokers, Optional<BrokerId> metadataLeader, String endpoint) {
+        this.endpoint = endpoint;
         byId = brokers.stream().collect(Collectors.toMap(BrokerInfo::id, broker -> broker));
         byNumber = brokers.stream().collect(Collectors.toMap(BrokerInfo::number, BrokerInfo::id));
-        nodes = brokers.stream().flatMap(broker -> node(broker).stream()).toList();
+        nodes = brokers.stream()
+                .flatMap(broker -> node(broker, endpoint).stream())
+                .toList();
         this.metadataLeader = metadataLeader;
     }
 
@@ -44,13 +45,13 @@ public final class KafkaBrokers {
     public record Node(int id, HostPort address, boolean alive) {}
 
     /** Those of an answer. */
-    public static KafkaBrokers of(Metadata.Result metadata) {
-        return new KafkaBrokers(metadata.brokers(), metadata.metadataLeader());
+    public static KafkaBrokers of(Metadata.Result metadata, Call call) {
+        return new KafkaBrokers(metadata.brokers(), metadata.metadataLeader(), call.endpoint());
     }
 
     /** Asks for them, and waits. */
     public static KafkaBrokers ask(Requests requests, Call call) throws InterruptedException {
-        return of(Answers.await(requests.submit(new Metadata(List.of(), false, false), call.context())));
+        return of(Answers.await(requests.submit(new Metadata(List.of(), false, false), call.context())), call);
     }
 
     /** Asks for them, and waits; a failure is thrown where they are used. */
@@ -67,12 +68,12 @@ public final class KafkaBrokers {
 
     /** For requests that name no broker. */
     public static Supplier<KafkaBrokers> unasked() {
-        return () -> new KafkaBrokers(List.of(), Optional.empty());
+        return () -> new KafkaBrokers(List.of(), Optional.empty(), "");
     }
 
-    /** A broker as a node; empty when it has no Kafka listener. */
-    public static Optional<Node> node(BrokerInfo broker) {
-        return broker.endpoint(ENDPOINT).map(address -> new Node(broker.number(), address, broker.alive()));
+    /** A broker as a node; empty when it has no listener of this name. */
+    public static Optional<Node> node(BrokerInfo broker, String endpoint) {
+        return broker.endpoint(endpoint).map(address -> new Node(broker.number(), address, broker.alive()));
     }
 
     /**
@@ -94,7 +95,7 @@ public final class KafkaBrokers {
         return nodes.stream().filter(Node::alive).toList();
     }
 
-    /** All that have a Kafka listener, also those that cannot be reached. */
+    /** All that have the client's listener, also those that cannot be reached. */
     public List<Node> all() {
         return nodes;
     }
@@ -113,7 +114,7 @@ public final class KafkaBrokers {
     /** The number of a broker that clients can use now. */
     public Optional<Integer> usable(BrokerId id) {
         return Optional.ofNullable(byId.get(id))
-                .flatMap(KafkaBrokers::node)
+                .flatMap(broker -> node(broker, endpoint))
                 .filter(Node::alive)
                 .map(Node::id);
     }

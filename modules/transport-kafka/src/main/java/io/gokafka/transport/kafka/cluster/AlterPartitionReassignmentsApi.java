@@ -56,7 +56,7 @@ final class AlterPartitionReassignmentsApi implements Api<AlterPartitionReassign
                     .setErrorCode(KafkaErrors.admin(e.code()).code())
                     .setErrorMessage(e.failure().message()));
         }
-        Moves moves = new Moves(KafkaBrokers.of(metadata), metadata.topics(), request);
+        Moves moves = new Moves(KafkaBrokers.of(metadata, call), metadata.topics(), request);
         List<CompletableFuture<ReassignableTopicResponse>> topics =
                 request.topics().stream().map(topic -> move(topic, moves, call)).toList();
         return Answers.all(topics)

@@ -55,12 +55,13 @@ final class DescribeClusterApi implements Api<DescribeClusterRequestData> {
         }
         return Answers.map(
                 requests.submit(new Metadata(List.of(), false, false), call.context()),
-                metadata -> response(request, metadata),
+                metadata -> response(request, metadata, call),
                 failure -> failed(KafkaErrors.of(failure.code()), failure.message()));
     }
 
-    private static DescribeClusterResponseData response(DescribeClusterRequestData request, Metadata.Result metadata) {
-        KafkaBrokers brokers = KafkaBrokers.of(metadata);
+    private static DescribeClusterResponseData response(
+            DescribeClusterRequestData request, Metadata.Result metadata, Call call) {
+        KafkaBrokers brokers = KafkaBrokers.of(metadata, call);
         DescribeClusterResponseData response = new DescribeClusterResponseData()
                 .setClusterId(metadata.clusterId())
                 .setControllerId(brokers.controller())

@@ -1,6 +1,5 @@
 package io.gokafka.transport.kafka.cluster;
 
-import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.LogId;
 import io.gokafka.api.request.ErrorCode;
@@ -95,8 +94,8 @@ final class DescribeQuorumApi implements Api<DescribeQuorumRequestData> {
                         _ -> new ReplicaState().setReplicaId(broker.number()).setLogEndOffset(UNKNOWN)))
                 .toList();
         return Answers.all(states)
-                .thenCompose(known -> Answers.map(
-                        committed, end -> response(cluster, end, known, call.version()), DescribeQuorumApi::failed));
+                .thenCompose(known ->
+                        Answers.map(committed, end -> response(cluster, end, known, call), DescribeQuorumApi::failed));
     }
 
     private CompletableFuture<ListOffsets.Result> end(int partition, Call call) {
@@ -105,10 +104,11 @@ final class DescribeQuorumApi implements Api<DescribeQuorumRequestData> {
     }
 
     private static DescribeQuorumResponseData response(
-            Metadata.Result cluster, ListOffsets.Result committed, List<ReplicaState> states, short version) {
-        Set<Integer> voters = Set.copyOf(numbers(cluster, cluster.metadataVoters()));
+            Metadata.Result cluster, ListOffsets.Result committed, List<ReplicaState> states, Call call) {
+        KafkaBrokers brokers = KafkaBrokers.of(cluster, call);
+        Set<Integer> voters = Set.copyOf(brokers.numbers(cluster.metadataVoters()));
         PartitionData group = new PartitionData()
-                .setLeaderId(numbers(cluster, cluster.metadataLeader().stream().toList()).stream()
+                .setLeaderId(brokers.numbers(cluster.metadataLeader().stream().toList()).stream()
                         .findFirst()
                         .orElse(KafkaBrokers.NONE))
                 .setLeaderEpoch(Math.toIntExact(committed.term()))
@@ -121,14 +121,10 @@ final class DescribeQuorumApi implements Api<DescribeQuorumRequestData> {
                         .toList());
         DescribeQuorumResponseData response = new DescribeQuorumResponseData()
                 .setTopics(List.of(new TopicData().setTopicName(TOPIC).setPartitions(List.of(group))));
-        return version < NODES_SINCE
+        return call.version() < NODES_SINCE
                 ? response
                 : response.setNodes(new NodeCollection(
                         cluster.brokers().stream().map(DescribeQuorumApi::node).iterator()));
-    }
-
-    private static List<Integer> numbers(Metadata.Result cluster, List<BrokerId> ids) {
-        return KafkaBrokers.of(cluster).numbers(ids);
     }
 
     /** With the address at which the others send it the log. */

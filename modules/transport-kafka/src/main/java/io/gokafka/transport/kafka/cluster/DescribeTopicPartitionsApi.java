@@ -47,7 +47,7 @@ final class DescribeTopicPartitionsApi implements Api<DescribeTopicPartitionsReq
         boolean all = request.topics().isEmpty();
         return Answers.map(
                 requests.submit(new Metadata(List.copyOf(names), all, false), call.context()),
-                metadata -> new TopicPage(request, metadata).build(),
+                metadata -> new TopicPage(request, metadata, call).build(),
                 failure -> TopicPage.failed(request, KafkaErrors.metadata(failure.code())));
     }
 }

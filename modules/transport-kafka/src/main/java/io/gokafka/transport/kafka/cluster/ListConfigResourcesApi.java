@@ -65,7 +65,7 @@ final class ListConfigResourcesApi implements Api<ListConfigResourcesRequestData
         return Answers.map(
                 cluster.thenCombine(
                         groups,
-                        (found, configured) -> Stream.of(topics(found), brokers(found), groups(configured))
+                        (found, configured) -> Stream.of(topics(found), brokers(found, call), groups(configured))
                                 .flatMap(all -> all)
                                 .filter(resource -> types.contains(resource.resourceType()))
                                 .toList()),
@@ -77,8 +77,8 @@ final class ListConfigResourcesApi implements Api<ListConfigResourcesRequestData
         return cluster.topics().stream().map(topic -> resource(topic.name(), ConfigValues.TOPIC));
     }
 
-    private static Stream<ConfigResource> brokers(Metadata.Result cluster) {
-        return KafkaBrokers.of(cluster).all().stream()
+    private static Stream<ConfigResource> brokers(Metadata.Result cluster, Call call) {
+        return KafkaBrokers.of(cluster, call).all().stream()
                 .map(node -> Integer.toString(node.id()))
                 .flatMap(id -> Stream.of(resource(id, ConfigValues.BROKER), resource(id, ConfigValues.BROKER_LOGGER)));
     }

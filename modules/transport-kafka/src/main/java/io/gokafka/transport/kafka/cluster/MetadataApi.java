@@ -75,8 +75,8 @@ final class MetadataApi implements Api<MetadataRequestData> {
         return Answers.map(
                 requests.submit(question, call.context()),
                 metadata -> {
-                    MetadataResponseData response = response(request, metadata);
-                    if (isBetterAskedElsewhere(response, metadata)) {
+                    MetadataResponseData response = response(request, metadata, call);
+                    if (isBetterAskedElsewhere(response, metadata, call)) {
                         call.hangUp().run();
                     }
                     return response;
@@ -88,12 +88,12 @@ final class MetadataApi implements Api<MetadataRequestData> {
      * A client asks any broker that it is connected with, and so would hear from one that is cut off from the others, time and again,
      * that the leaders are not known. One that leads nothing of what was asked for is of no use to it.
      */
-    private static boolean isBetterAskedElsewhere(MetadataResponseData response, Metadata.Result metadata) {
+    private static boolean isBetterAskedElsewhere(MetadataResponseData response, Metadata.Result metadata, Call call) {
         return !response.topics().isEmpty()
                 && response.topics().stream()
                         .flatMap(topic -> topic.partitions().stream())
                         .allMatch(partition -> partition.leaderId() == KafkaBrokers.NONE)
-                && KafkaBrokers.of(metadata).isOutOfTouch();
+                && KafkaBrokers.of(metadata, call).isOutOfTouch();
     }
 
     private static boolean wantsAll(MetadataRequestData request, Call call) {
@@ -125,8 +125,8 @@ final class MetadataApi implements Api<MetadataRequestData> {
                 .toList();
     }
 
-    private static MetadataResponseData response(MetadataRequestData request, Metadata.Result metadata) {
-        KafkaBrokers brokers = KafkaBrokers.of(metadata);
+    private static MetadataResponseData response(MetadataRequestData request, Metadata.Result metadata, Call call) {
+        KafkaBrokers brokers = KafkaBrokers.of(metadata, call);
         int topics = metadata.topics().size()
                 + metadata.failures().size()
                 + metadata.failuresById().size();

@@ -4,6 +4,7 @@ import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.transport.kafka.api.AuthorizedOperations;
+import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.PartitionView;
@@ -34,10 +35,10 @@ final class TopicPage {
     private final KafkaBrokers brokers;
     private int room;
 
-    TopicPage(DescribeTopicPartitionsRequestData request, Metadata.Result metadata) {
+    TopicPage(DescribeTopicPartitionsRequestData request, Metadata.Result metadata, Call call) {
         this.request = request;
         this.metadata = metadata;
-        brokers = KafkaBrokers.of(metadata);
+        brokers = KafkaBrokers.of(metadata, call);
         room = Math.clamp(request.responsePartitionLimit(), 1, MAX_PARTITIONS);
     }
 

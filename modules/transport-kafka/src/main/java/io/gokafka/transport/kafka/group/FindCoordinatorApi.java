@@ -68,7 +68,7 @@ final class FindCoordinatorApi implements Api<FindCoordinatorRequestData> {
         }
         return requests.submit(new Metadata(List.of(), false, false), call.context())
                 .handle((metadata, _) -> {
-                    if (metadata != null && KafkaBrokers.of(metadata).isOutOfTouch()) {
+                    if (metadata != null && KafkaBrokers.of(metadata, call).isOutOfTouch()) {
                         call.hangUp().run();
                     }
                     return found;
@@ -81,12 +81,14 @@ final class FindCoordinatorApi implements Api<FindCoordinatorRequestData> {
                 answer(
                         key,
                         requests.submit(new FindCoordinator(key), call.context())
-                                .thenApply(FindCoordinator.Result::coordinator));
+                                .thenApply(FindCoordinator.Result::coordinator),
+                        call);
             case TRANSACTION ->
                 answer(
                         key,
                         requests.submit(new FindTransactionCoordinator(key), call.context())
-                                .thenApply(FindTransactionCoordinator.Result::coordinator));
+                                .thenApply(FindTransactionCoordinator.Result::coordinator),
+                        call);
             default ->
                 CompletableFuture.completedFuture(failed(
                         key,
@@ -95,15 +97,15 @@ final class FindCoordinatorApi implements Api<FindCoordinatorRequestData> {
         };
     }
 
-    private static CompletableFuture<Coordinator> answer(String key, CompletableFuture<BrokerInfo> found) {
+    private static CompletableFuture<Coordinator> answer(String key, CompletableFuture<BrokerInfo> found, Call call) {
         return Answers.map(
                 found,
-                broker -> coordinator(key, broker),
+                broker -> coordinator(key, broker, call.endpoint()),
                 failure -> failed(key, GroupErrors.ofSearch(failure.code()), failure.message()));
     }
 
-    private static Coordinator coordinator(String key, BrokerInfo broker) {
-        return KafkaBrokers.node(broker)
+    private static Coordinator coordinator(String key, BrokerInfo broker, String endpoint) {
+        return KafkaBrokers.node(broker, endpoint)
                 .map(node -> new Coordinator()
                         .setKey(key)
                         .setNodeId(node.id())
@@ -112,7 +114,7 @@ final class FindCoordinatorApi implements Api<FindCoordinatorRequestData> {
                 .orElseGet(() -> failed(
                         key,
                         Errors.COORDINATOR_NOT_AVAILABLE,
-                        "the coordinator is " + broker.id() + ", which has no listener for Kafka clients"));
+                        "the coordinator is " + broker.id() + ", which has no listener '" + endpoint + "'"));
     }
 
     private static Coordinator failed(String key, Errors error, String message) {

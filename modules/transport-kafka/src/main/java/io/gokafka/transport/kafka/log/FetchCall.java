@@ -193,7 +193,7 @@ final class FetchCall {
         }
         Set<String> names =
                 elsewhere.stream().map(fetched -> nameOf(fetched.wanted())).collect(Collectors.toSet());
-        var _ = LeaderHints.of(names, requests, call.context()).whenComplete((hints, _) -> {
+        var _ = LeaderHints.of(names, requests, call).whenComplete((hints, _) -> {
             if (hints != null) {
                 point(response, elsewhere, hints);
             }

@@ -1,8 +1,8 @@
 package io.gokafka.transport.kafka.log;
 
 import io.gokafka.api.request.Metadata;
-import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaBrokers.Node;
 import java.util.HashMap;
@@ -37,26 +37,29 @@ record LeaderHints(Map<String, Map<Integer, Leader>> leaders, List<Node> nodes) 
     }
 
     /** Asks the broker. The answer never fails: a client can do without it. */
-    static CompletableFuture<LeaderHints> of(Set<String> topics, Requests requests, RequestContext context) {
+    static CompletableFuture<LeaderHints> of(Set<String> topics, Requests requests, Call call) {
         if (topics.isEmpty()) {
             return CompletableFuture.completedFuture(NONE);
         }
         CompletableFuture<LeaderHints> hints = new CompletableFuture<>();
         // Whoever asks is on a thread that completes answers, and asking may block.
         Thread.ofVirtual().name("kafka-leader-hints").start(() -> {
-            var _ = requests.submit(new Metadata(List.copyOf(topics), false, false), context)
-                    .handle((known, fault) -> fault == null ? of(known) : NONE)
+            var _ = requests.submit(new Metadata(List.copyOf(topics), false, false), call.context())
+                    .handle((known, fault) -> fault == null ? of(known, call.endpoint()) : NONE)
                     .whenComplete((known, fault) -> hints.complete(fault == null ? known : NONE));
         });
         return hints;
     }
 
-    private static LeaderHints of(Metadata.Result known) {
+    private static LeaderHints of(Metadata.Result known, String endpoint) {
         Map<String, Map<Integer, Leader>> leaders = new HashMap<>();
         Set<Node> nodes = new LinkedHashSet<>();
         for (Metadata.Topic topic : known.topics()) {
             for (Metadata.Partition partition : topic.partitions()) {
-                Optional<Node> node = partition.leader().flatMap(known::broker).flatMap(KafkaBrokers::node);
+                Optional<Node> node = partition
+                        .leader()
+                        .flatMap(known::broker)
+                        .flatMap(broker -> KafkaBrokers.node(broker, endpoint));
                 if (node.isPresent()) {
                     Leader leader = new Leader(node.get().id(), Math.toIntExact(partition.term()));
                     leaders.computeIfAbsent(topic.name(), _ -> new HashMap<>()).put(partition.partition(), leader);

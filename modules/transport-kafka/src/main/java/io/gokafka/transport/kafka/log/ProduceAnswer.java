@@ -28,7 +28,7 @@ final class ProduceAnswer {
         CompletableFuture<ProduceResponseData> complete = new CompletableFuture<>();
         var _ = CompletableFuture.allOf(all).whenComplete((_, _) -> {
             Set<String> elsewhere = elsewhere(outcomes, call);
-            var _ = LeaderHints.of(elsewhere, requests, call.context())
+            var _ = LeaderHints.of(elsewhere, requests, call)
                     .thenApply(hints -> fill(answer, outcomes, call.version(), hints))
                     .whenComplete((filled, defect) -> settle(complete, filled, defect));
         });

@@ -43,12 +43,17 @@ final class Connection {
     private final AtomicReference<@Nullable PendingAnswer> longPoll = new AtomicReference<>();
 
     /** @param onEnd is told once, when the connection is closed and its threads are done */
-    Connection(SocketChannel channel, String remote, ConnectionLimits limits, Consumer<Connection> onEnd) {
+    Connection(
+            SocketChannel channel,
+            String remote,
+            String endpoint,
+            ConnectionLimits limits,
+            Consumer<Connection> onEnd) {
         this.channel = channel;
         this.remote = remote;
         this.strangers = limits.strangers();
         this.signpost = limits.signpost();
-        this.dispatcher = new Dispatcher();
+        this.dispatcher = new Dispatcher(endpoint);
         this.onEnd = onEnd;
         progress = new Progress(limits.nanos());
         frames = new FrameReader(channel, limits.frames(), limits.memory(), progress, this::cutOffSlow);

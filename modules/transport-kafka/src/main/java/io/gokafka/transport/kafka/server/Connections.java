@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The open connections of a listener, up to a number.
+ * The open connections of all listeners, up to a number.
  *
- * <p>Safe for use by several threads; {@link #accept} is called by one.
+ * <p>Safe for use by several threads.
  */
 final class Connections {
     private static final System.Logger LOG = System.getLogger(Connections.class.getName());
@@ -29,8 +29,8 @@ final class Connections {
         this.limits = limits;
     }
 
-    /** Serves a connection, or closes it when there are too many. */
-    void accept(SocketChannel channel) throws IOException {
+    /** Serves a connection, or closes it when there are too many. The endpoint names its listener. */
+    synchronized void accept(SocketChannel channel, String endpoint) throws IOException {
         if (open.size() >= most || closed) {
             refuse(channel);
             return;
@@ -38,7 +38,7 @@ final class Connections {
         full = false;
         boolean served = false;
         try {
-            serve(channel);
+            serve(channel, endpoint);
             served = true;
         } finally {
             if (!served) {
@@ -47,10 +47,10 @@ final class Connections {
         }
     }
 
-    private void serve(SocketChannel channel) throws IOException {
+    private void serve(SocketChannel channel, String endpoint) throws IOException {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-        Connection connection = new Connection(channel, remote(channel), limits, open::remove);
+        Connection connection = new Connection(channel, remote(channel), endpoint, limits, open::remove);
         open.add(connection);
         connection.start();
         if (closed) {

@@ -23,6 +23,13 @@ final class Dispatcher {
     /** What the objects of one large request may take; there is one such at a time. */
     private static final long MOST_MEMORY = Runtime.getRuntime().maxMemory() / 4;
 
+    private final String endpoint;
+
+    /** For requests that come to the listener with this {@linkplain Call#endpoint name}. */
+    Dispatcher(String endpoint) {
+        this.endpoint = endpoint;
+    }
+
     /**
      * Hands a request on.
      *
@@ -33,7 +40,7 @@ final class Dispatcher {
         return dispatch(frame.api(), frame, remote);
     }
 
-    private static <Q extends ApiMessage> PendingAnswer dispatch(Api<Q> api, Frame frame, String remote)
+    private <Q extends ApiMessage> PendingAnswer dispatch(Api<Q> api, Frame frame, String remote)
             throws InterruptedException {
         ByteBuffer bytes = frame.bytes();
         short version = bytes.getShort(Short.BYTES);
@@ -43,7 +50,8 @@ final class Dispatcher {
         }
         Q body = body(api, version, bytes);
         AtomicBoolean isLast = new AtomicBoolean();
-        Call call = new Call(version, new RequestContext(text(header.clientId()), remote), () -> isLast.set(true));
+        Call call = new Call(
+                version, new RequestContext(text(header.clientId()), remote), endpoint, () -> isLast.set(true));
         return new PendingAnswer(
                 header.correlationId(),
                 api.key().responseHeaderVersion(version),

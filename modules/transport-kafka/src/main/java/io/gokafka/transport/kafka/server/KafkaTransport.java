@@ -4,21 +4,19 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.Transport;
-import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.channels.ClosedChannelException;
-import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
-/** A running listener of the Kafka protocol: accepts connections, and closes silent ones. */
+/** The running listeners of the Kafka protocol, which share their limits. Closes silent connections. */
 public final class KafkaTransport implements Transport {
     private static final System.Logger LOG = System.getLogger(KafkaTransport.class.getName());
 
     /** What is cut off is over after this, or was leaked. */
     private static final Duration CUT_OFF = Duration.ofSeconds(2);
-
-    /** After an accept that failed, as when the process has no file descriptors left. */
-    private static final Duration ACCEPT_PAUSE = Duration.ofMillis(100);
 
     /** What strangers did is told in one line a second at most. */
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(1);
@@ -26,23 +24,20 @@ public final class KafkaTransport implements Transport {
     private static final Duration LONGEST_SWEEP = Duration.ofSeconds(1);
 
     private final ServerSettings settings;
-    private final ServerSocketChannel server;
-    private final HostPort bound;
+    private final List<Acceptor> acceptors;
     private final Connections connections;
-    private final Thread acceptor;
+
     private final Thread sweeper;
 
-    private KafkaTransport(ServerSettings settings, ServerSocketChannel server, Connections connections) {
+    private KafkaTransport(ServerSettings settings, List<Acceptor> acceptors, Connections connections) {
         this.settings = settings;
-        this.server = server;
+        this.acceptors = acceptors;
         this.connections = connections;
-        bound = new HostPort(settings.address().host(), Listening.port(server));
-        acceptor = Thread.ofVirtual().name("kafka-accept").unstarted(this::accept);
         sweeper = Thread.ofVirtual().name("kafka-sweep").unstarted(this::sweep);
     }
 
     /**
-     * Binds the address and serves.
+     * Binds the addresses and serves.
      *
      * @param broker tells its addresses to clients that have come to the wrong port
      */
@@ -56,30 +51,22 @@ public final class KafkaTransport implements Transport {
                 System::nanoTime);
         Connections connections = new Connections(
                 FileDescriptors.connections("kafka-max-connections", settings.maxConnections(), 3), limits);
-        KafkaTransport transport = new KafkaTransport(settings, Listening.bind(settings), connections);
-        transport.acceptor.start();
+        KafkaTransport transport = new KafkaTransport(settings, bind(settings.listeners()), connections);
+        transport.acceptors.forEach(acceptor -> acceptor.start(connections));
         transport.sweeper.start();
         return transport;
     }
 
-    private void accept() {
-        boolean failed = false; // says so once each time
-        while (server.isOpen()) {
-            try {
-                connections.accept(server.accept());
-                failed = false;
-            } catch (ClosedChannelException e) {
-                LOG.log(Level.DEBUG, "the listener on {0} accepts no more: {1}", bound, e.getMessage());
-            } catch (IOException | RuntimeException e) {
-                LOG.log(
-                        failed ? Level.DEBUG : Level.WARNING,
-                        "connections to {0} cannot be accepted for the moment: {1}",
-                        bound,
-                        e.toString());
-                failed = true;
-                pause(ACCEPT_PAUSE);
-            }
+    /** Binds all or none. */
+    private static List<Acceptor> bind(List<Listener> listeners) {
+        List<Acceptor> bound = new ArrayList<>();
+        try {
+            listeners.forEach(listener -> bound.add(new Acceptor(listener)));
+        } catch (RuntimeException e) {
+            bound.forEach(Acceptor::close);
+            throw e;
         }
+        return List.copyOf(bound);
     }
 
     private void sweep() {
@@ -102,22 +89,28 @@ public final class KafkaTransport implements Transport {
 
     @Override
     public HostPort boundAddress() {
-        return bound;
+        return acceptors.getFirst().bound();
     }
 
     @Override
     public HostPort advertisedAddress() {
-        return settings.advertised()
-                .map(address -> address.port() == 0 ? new HostPort(address.host(), bound.port()) : address)
-                .orElse(bound);
+        return acceptors.getFirst().advertised();
+    }
+
+    @Override
+    public Map<String, HostPort> namedListeners() {
+        Map<String, HostPort> named = new HashMap<>();
+        acceptors.forEach(each -> each.listener().name().ifPresent(name -> named.put(name, each.advertised())));
+        return Map.copyOf(named);
     }
 
     @Override
     public void close() {
-        stopAccepting();
+        sweeper.interrupt();
+        acceptors.forEach(Acceptor::close);
         try {
             if (!connections.drain(settings.drainTimeout())) {
-                LOG.log(Level.WARNING, "requests in progress on {0} are cut off", bound);
+                LOG.log(Level.WARNING, "requests in progress on {0} are cut off", boundAddress());
                 connections.cutOff();
                 connections.awaitEnd(CUT_OFF);
             }
@@ -125,15 +118,5 @@ public final class KafkaTransport implements Transport {
             connections.cutOff();
             Thread.currentThread().interrupt();
         }
-    }
-
-    private void stopAccepting() {
-        sweeper.interrupt();
-        try {
-            server.close();
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "the listener on {0} does not close: {1}", bound, e.getMessage());
-        }
-        acceptor.interrupt();
     }
 }

@@ -19,16 +19,16 @@ final class Listening {
 
     private Listening() {}
 
-    static ServerSocketChannel bind(ServerSettings settings) {
-        InetSocketAddress address = resolved(settings.address());
-        checkAdvertised(settings, address);
+    static ServerSocketChannel bind(Listener listener) {
+        InetSocketAddress address = resolved(listener);
+        checkAdvertised(listener, address);
         try {
             return bound(address);
         } catch (IOException e) {
-            if (isTaken(e) && !settings.addressIsChosen()) {
-                return bindAnyPort(settings);
+            if (isTaken(e) && !listener.isChosen()) {
+                return bindAnyPort(listener);
             }
-            throw cannotBind(settings.address(), e);
+            throw cannotBind(listener, e);
         }
     }
 
@@ -36,15 +36,16 @@ final class Listening {
      * Several brokers on one machine need not choose an address that they may have no use for: clients learn from any broker where
      * the others listen.
      */
-    private static ServerSocketChannel bindAnyPort(ServerSettings settings) {
-        HostPort any = new HostPort(settings.address().host(), 0);
+    private static ServerSocketChannel bindAnyPort(Listener listener) {
+        Listener any =
+                new Listener(listener.name(), new HostPort(listener.address().host(), 0), false, listener.advertised());
         try {
             ServerSocketChannel server = bound(resolved(any));
             LOG.log(
                     Level.WARNING,
                     "the default kafka-addr {0} is in use, Kafka clients connect to port {1} instead: set kafka-addr for an"
                             + " address that stays",
-                    settings.address(),
+                    listener.address(),
                     Integer.toString(port(server)));
             return server;
         } catch (IOException e) {
@@ -76,28 +77,34 @@ final class Listening {
     }
 
     /** A wildcard is no address to connect to, so it cannot be told to clients. */
-    private static void checkAdvertised(ServerSettings settings, InetSocketAddress address) {
-        if (settings.advertised().isEmpty() && address.getAddress().isAnyLocalAddress()) {
-            throw new ConfigException("setting 'kafka-addr' is " + settings.address()
-                    + ", which listens on all addresses: set 'kafka-advertised-addr' to the one that clients shall connect"
-                    + " to");
+    private static void checkAdvertised(Listener listener, InetSocketAddress address) {
+        if (listener.advertised().isEmpty() && address.getAddress().isAnyLocalAddress()) {
+            throw new ConfigException("setting '" + listener.setting() + "' is " + listener.written()
+                    + ", which listens on all addresses: set '" + listener.advertisedSetting()
+                    + "' to the one that clients connect to");
         }
     }
 
-    private static InetSocketAddress resolved(HostPort address) {
+    private static InetSocketAddress resolved(Listener listener) {
+        HostPort address = listener.address();
         InetSocketAddress resolved = address.toSocketAddress();
         if (resolved.isUnresolved()) {
             throw new TransportException(
-                    "kafka-addr " + address + ": the host name '" + address.host() + "' is unknown", null);
+                    listener.setting() + " " + listener.written() + ": the host name '" + address.host()
+                            + "' is unknown",
+                    null);
         }
         return resolved;
     }
 
-    private static TransportException cannotBind(HostPort address, IOException e) {
+    private static TransportException cannotBind(Listener listener, IOException e) {
         String reason = String.valueOf(e.getMessage());
         String advice = isTaken(e)
-                ? "another program, perhaps another broker, listens there: stop it, or choose another port with kafka-addr"
-                : "choose an address of this machine, and a port that it allows, with kafka-addr";
-        return new TransportException("cannot listen on kafka-addr " + address + ": " + reason + "; " + advice, e);
+                ? "another program, perhaps another broker, listens there: stop it, or choose another port with "
+                : "choose an address of this machine, and a port that it allows, with ";
+        return new TransportException(
+                "cannot listen on " + listener.setting() + " " + listener.written() + ": " + reason + "; " + advice
+                        + listener.setting(),
+                e);
     }
 }

@@ -6,13 +6,12 @@ import io.gokafka.api.config.Settings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The settings of the Kafka listener.
+ * The settings of the Kafka listeners. The limits are for all of them together.
  *
- * @param address where to listen
- * @param addressIsChosen whether the configuration names the address
- * @param advertised what clients are told, if it differs
+ * @param listeners that of {@code kafka-addr} first
  * @param maxConnections connections at a time
  * @param maxRequestBytes the largest request with records
  * @param maxInFlightBytes memory of all requests in progress
@@ -22,9 +21,7 @@ import java.util.Optional;
  * @param drainTimeout what requests in progress get at the end
  */
 public record ServerSettings(
-        HostPort address,
-        boolean addressIsChosen,
-        Optional<HostPort> advertised,
+        List<Listener> listeners,
         int maxConnections,
         int maxRequestBytes,
         int maxInFlightBytes,
@@ -110,6 +107,8 @@ public record ServerSettings(
     public static final List<ConfigKey<?>> KEYS = List.of(
             ADDR,
             ADVERTISED_ADDR,
+            NamedListeners.ADDRESSES,
+            NamedListeners.ADVERTISED,
             MAX_CONNECTIONS,
             MAX_REQUEST,
             MAX_IN_FLIGHT,
@@ -120,10 +119,11 @@ public record ServerSettings(
 
     /** Reads them. */
     public static ServerSettings of(Settings settings) {
+        Listener first =
+                new Listener(Optional.empty(), settings.get(ADDR), settings.isSet(ADDR), settings.get(ADVERTISED_ADDR));
         return new ServerSettings(
-                settings.get(ADDR),
-                settings.isSet(ADDR),
-                settings.get(ADVERTISED_ADDR),
+                Stream.concat(Stream.of(first), NamedListeners.of(settings).stream())
+                        .toList(),
                 settings.get(MAX_CONNECTIONS),
                 settings.get(MAX_REQUEST).intValue(),
                 settings.get(MAX_IN_FLIGHT).intValue(),

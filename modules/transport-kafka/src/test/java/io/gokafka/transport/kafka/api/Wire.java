@@ -39,7 +39,7 @@ public final class Wire {
         read.read(new ByteBufferAccessor(bytes(request, number)), number);
         try {
             // A broker that answers is never waited for; a request's own time may be.
-            ApiMessage answer = api.answer(cast(read, request), new Call(number, CLIENT, hangUp))
+            ApiMessage answer = api.answer(cast(read, request), new Call(number, CLIENT, "kafka", hangUp))
                     .get(20, TimeUnit.SECONDS);
             ApiMessage received = api.key().messageType.newResponse();
             received.read(new ByteBufferAccessor(bytes(answer, number)), number);

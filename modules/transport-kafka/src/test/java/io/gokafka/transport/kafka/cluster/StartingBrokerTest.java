@@ -18,7 +18,7 @@ class StartingBrokerTest {
 
     private static <Q extends ApiMessage> void assertClosesTheConnection(Api<Q> api, Q request)
             throws InterruptedException {
-        Call call = new Call(api.newest(), RequestContext.LOCAL, () -> {});
+        Call call = new Call(api.newest(), RequestContext.LOCAL, "kafka", () -> {});
         assertInstanceOf(ConnectionEndException.class, api.answer(request, call).exceptionNow());
     }
 

@@ -24,7 +24,7 @@ public class KafkaRequests extends Measured {
     @Param({"16384"})
     int batchBytes;
 
-    private final Dispatcher dispatcher = new Dispatcher();
+    private final Dispatcher dispatcher = new Dispatcher(ServerSettings.NAME);
     private final Sink sink = new Sink();
     private final MemoryBudget budget = new MemoryBudget(BUDGET, System::nanoTime);
     private FrameReader reader;

@@ -1,0 +1,75 @@
+package io.gokafka.transport.kafka.server;
+
+import io.gokafka.api.HostPort;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/** The socket of one {@link Listener}, and the virtual thread that accepts its connections. Safe for use by several threads. */
+final class Acceptor {
+    private static final System.Logger LOG = System.getLogger(Acceptor.class.getName());
+
+    /** After an accept that failed, as when the process has no file descriptors left. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private final Listener listener;
+    private final ServerSocketChannel server;
+    private final HostPort bound;
+
+    /** Binds the address. Connections wait until {@link #start}. */
+    Acceptor(Listener listener) {
+        this.listener = listener;
+        server = Listening.bind(listener);
+        bound = new HostPort(listener.address().host(), Listening.port(server));
+    }
+
+    void start(Connections connections) {
+        Thread.ofVirtual().name(listener.endpoint() + "-accept").start(() -> accept(connections));
+    }
+
+    private void accept(Connections connections) {
+        boolean failed = false; // says so once each time
+        while (server.isOpen()) {
+            try {
+                connections.accept(server.accept(), listener.endpoint());
+                failed = false;
+            } catch (ClosedChannelException e) {
+                LOG.log(Level.DEBUG, "the listener on {0} accepts no more: {1}", bound, e.getMessage());
+            } catch (IOException | RuntimeException e) {
+                LOG.log(
+                        failed ? Level.DEBUG : Level.WARNING,
+                        "connections to {0} cannot be accepted for the moment: {1}",
+                        bound,
+                        e.toString());
+                failed = true;
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
+    }
+
+    Listener listener() {
+        return listener;
+    }
+
+    HostPort bound() {
+        return bound;
+    }
+
+    HostPort advertised() {
+        return listener.advertised()
+                .map(address -> address.port() == 0 ? new HostPort(address.host(), bound.port()) : address)
+                .orElse(bound);
+    }
+
+    /** Releases the address, which ends the thread. Accepted connections stay. */
+    void close() {
+        try {
+            server.close();
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "the listener on {0} does not close: {1}", bound, e.getMessage());
+        }
+    }
+}
