@@ -73,7 +73,7 @@ class LauncherIT {
         var result = Image.built()
                 .run(
                         directory,
-                        Map.of("GOKAFKA_JVM_OPTS", "-XX:MaxDirectMemorySize=1500k"),
+                        Map.of("GOKAFKA_JVM_OPTS", "-XX:MaxDirectMemorySize=900k"),
                         "server",
                         "--grpc-addr",
                         "127.0.0.1:0",
