@@ -57,6 +57,7 @@
     <snappy.version>1.1.10.7</snappy.version>
     <slf4j.version>2.0.20</slf4j.version>
     <re2j.version>1.9</re2j.version>
+    <nimbus.version>10.10</nimbus.version>
     <jcommander.version>3.0</jcommander.version>
 
     <!-- Checks and tests; never shipped. -->
@@ -185,6 +186,11 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

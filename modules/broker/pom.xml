@@ -22,6 +22,10 @@
       <artifactId>re2j</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-storage-file</artifactId>
       <scope>test</scope>

@@ -7,6 +7,7 @@
 module io.gokafka.broker {
     requires transitive io.gokafka.api;
     requires com.google.re2j; // patterns of topic names
+    requires com.nimbusds.jose.jwt; // tokens of OAUTHBEARER
     requires java.logging;
     requires static org.jspecify;
 

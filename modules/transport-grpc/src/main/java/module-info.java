@@ -14,6 +14,8 @@ module io.gokafka.transport.grpc {
     requires io.grpc.stub;
     requires io.netty.buffer;
     requires io.netty.common;
+    requires io.netty.codec;
+    requires io.netty.handler;
     requires io.netty.transport;
     requires java.logging; // gRPC and netty log stack traces of what strangers send: QuietLogs
     requires static org.jspecify;

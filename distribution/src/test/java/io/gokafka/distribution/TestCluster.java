@@ -29,6 +29,7 @@ public final class TestCluster implements AutoCloseable {
     private final List<BrokerNode> nodes = new ArrayList<>();
     private final Path directory;
     private final List<String> settings;
+    private Optional<Path> login = Optional.empty();
 
     public TestCluster(Path directory, String... settings) {
         this.directory = directory;
@@ -83,7 +84,13 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public GokafkaClient connect() {
-        return GokafkaClient.connect(ClientConfig.of(bootstrap()));
+        ClientConfig plain = ClientConfig.of(bootstrap());
+        return GokafkaClient.connect(login.map(plain::withSecurityOf).orElse(plain));
+    }
+
+    /** Makes {@link #connect} log in with a client's properties. */
+    public void logInWith(Path properties) {
+        login = Optional.of(properties);
     }
 
     public void awaitReady(BrokerNode node) {
@@ -122,7 +129,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** None that the system gives to an outgoing connection before the broker listens, or while it is down: Linux takes those from 32768 on. */
-    private static int[] freePorts() {
+    public static int[] freePorts() {
         return RANDOM.ints(12_000, 32_000)
                 .filter(TestCluster::isFree)
                 .filter(GIVEN::add)

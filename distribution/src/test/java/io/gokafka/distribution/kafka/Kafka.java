@@ -39,9 +39,16 @@ final class Kafka {
     private static final String RUN = Long.toString(System.currentTimeMillis(), 36);
 
     private final String bootstrap;
+    private final Map<String, Object> common;
     private final Optional<TestCluster> cluster;
 
     Kafka(String bootstrap, Optional<TestCluster> cluster) {
+        this(bootstrap, cluster, Map.of());
+    }
+
+    /** With settings that all its clients have. */
+    Kafka(String bootstrap, Optional<TestCluster> cluster, Map<String, Object> common) {
+        this.common = common;
         this.bootstrap = bootstrap;
         this.cluster = cluster;
     }
@@ -125,7 +132,7 @@ final class Kafka {
     }
 
     Map<String, Object> config(Object... more) {
-        Map<String, Object> config = new HashMap<>();
+        Map<String, Object> config = new HashMap<>(common);
         config.put("bootstrap.servers", bootstrap);
         for (int i = 0; i < more.length; i += 2) {
             config.put((String) more[i], more[i + 1]);

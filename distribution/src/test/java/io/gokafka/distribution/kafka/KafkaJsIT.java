@@ -90,13 +90,19 @@ class KafkaJsIT {
     }
 
     private String script(String... args) throws Exception {
+        return script(kafka, "", args);
+    }
+
+    /** The same with any cluster; {@code secure} is the folder of {@code secure init}, or empty. */
+    static String script(Kafka kafka, String secure, String[] args) throws Exception {
         String[] line = new String[args.length + 4];
         line[0] = "node";
         line[1] = "-";
         line[2] = Tools.nodeModules().toString();
         line[3] = kafka.bootstrap();
         System.arraycopy(args, 0, line, 4, args.length);
-        Child.Result result = Child.run(source(), Map.of("KAFKAJS_NO_PARTITIONER_WARNING", "1"), List.of(line));
+        Child.Result result = Child.run(
+                source(), Map.of("KAFKAJS_NO_PARTITIONER_WARNING", "1", "SECURE_FOLDER", secure), List.of(line));
         assertEquals(0, result.exit(), result.output());
         return result.output();
     }

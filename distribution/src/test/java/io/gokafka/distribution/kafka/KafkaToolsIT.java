@@ -214,6 +214,11 @@ class KafkaToolsIT {
 
     /** What a tool prints, without the warnings of its logger. */
     private String run(String tool, String... args) throws Exception {
+        return run(kafka, tool, args);
+    }
+
+    /** The same with any cluster. Options of the JVM may stand before the tool's class. */
+    static String run(Kafka kafka, String tool, String... args) throws Exception {
         if (!Files.isDirectory(JARS)) {
             throw new AssertionError("no tools in " + JARS.toAbsolutePath());
         }
@@ -224,8 +229,8 @@ class KafkaToolsIT {
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
-                JARS + "/*",
-                tool));
+                JARS + "/*"));
+        line.addAll(List.of(tool.split(" ")));
         if (!tool.equals(PRODUCE)) {
             line.addAll(List.of("--bootstrap-server", kafka.bootstrap()));
         }

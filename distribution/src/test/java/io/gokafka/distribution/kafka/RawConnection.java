@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import javax.net.SocketFactory;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -25,8 +26,12 @@ final class RawConnection implements AutoCloseable {
 
     /** Connects to one broker, {@code host:port}. */
     RawConnection(String address) throws IOException {
+        this(address, SocketFactory.getDefault());
+    }
+
+    RawConnection(String address, SocketFactory sockets) throws IOException {
         int colon = address.lastIndexOf(':');
-        socket = new Socket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+        socket = sockets.createSocket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
         socket.setSoTimeout(30_000);
         out = new DataOutputStream(socket.getOutputStream());
         in = new DataInputStream(socket.getInputStream());
@@ -78,6 +83,12 @@ final class RawConnection implements AutoCloseable {
         } catch (java.net.SocketException e) {
             return true; // a reset is an end as well
         }
+    }
+
+    /** Sends a message that has a size and no header, and returns the one that answers it. */
+    byte[] exchange(byte[] message) throws IOException {
+        frame(message);
+        return in.readNBytes(in.readInt());
     }
 
     private RequestHeaderData header(short key, short version) {

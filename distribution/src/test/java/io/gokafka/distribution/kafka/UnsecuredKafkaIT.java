@@ -14,6 +14,9 @@ import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
@@ -26,9 +29,6 @@ import org.apache.kafka.common.errors.LogDirNotFoundException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
-import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -53,18 +53,14 @@ class UnsecuredKafkaIT {
     }
 
     @Test
-    void aclsQuotasAndUsersAreNone() {
+    void aclsAndUsersAreNone() {
         fails(
                 SecurityDisabledException.class,
                 admin.describeAcls(AclBindingFilter.ANY).values());
-        assertEquals(
-                Map.of(),
-                Kafka.get(admin.describeClientQuotas(ClientQuotaFilter.all()).entities()));
-        ClientQuotaEntity client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "x"));
-        ClientQuotaAlteration.Op limit = new ClientQuotaAlteration.Op("producer_byte_rate", 1.0);
         fails(
                 UnsupportedVersionException.class,
-                admin.alterClientQuotas(List.of(new ClientQuotaAlteration(client, List.of(limit))))
+                admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                                "ann", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret")))
                         .all());
         assertEquals(List.of(), Kafka.get(admin.describeUserScramCredentials().users()));
     }

@@ -1,7 +1,10 @@
 // What KafkaJsIT runs: node - NODE_MODULES BOOTSTRAP SCENARIO ARGUMENT...; prints what the test compares.
 const [modules, bootstrap, scenario, topic, group] = process.argv.slice(2);
 const { Kafka, CompressionTypes, logLevel } = require(modules + '/kafkajs');
-const kafka = new Kafka({ clientId: 'it', brokers: bootstrap.split(','), logLevel: logLevel.NOTHING });
+const secure = name => require('fs').readFileSync(`${process.env.SECURE_FOLDER}/${name}`, 'utf8').trim();
+const login = process.env.SECURE_FOLDER &&
+  { ssl: { ca: [secure('ca.pem')] }, sasl: { mechanism: 'scram-sha-512', username: 'admin', password: secure('admin.password') } };
+const kafka = new Kafka({ ...login, clientId: 'it', brokers: bootstrap.split(','), logLevel: logLevel.NOTHING });
 
 const until = async (what, condition) => {
   const deadline = Date.now() + 60000;

@@ -1,6 +1,7 @@
 package io.gokafka.api;
 
 import java.net.InetSocketAddress;
+import java.util.Set;
 
 /**
  * A network address as people write it: {@code host:port}, with IPv6 hosts in brackets ({@code [::1]:9092}).
@@ -46,6 +47,17 @@ public record HostPort(String host, int port) {
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("'" + text + "' has no valid port: it is a number from 0 to 65535", e);
         }
+    }
+
+    /** Whether it stands for all addresses of the machine: good to listen on, useless to connect to. */
+    public boolean isWildcard() {
+        return Set.of("0.0.0.0", "::", "*", "0:0:0:0:0:0:0:0").contains(host);
+    }
+
+    /** Whether only this machine reaches it. Resolves the host name. */
+    public boolean isLoopback() {
+        InetSocketAddress resolved = toSocketAddress();
+        return !resolved.isUnresolved() && resolved.getAddress().isLoopbackAddress();
     }
 
     /** Resolves the host name; the result is unresolved when the name is unknown. */

@@ -1,9 +1,13 @@
 package io.gokafka.client;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.security.ClientSecurity;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How a client reaches its cluster. Immutable.
@@ -20,6 +24,7 @@ import java.util.List;
  * @param operationTimeout how long an operation goes on with all its retries, more than 0
  * @param minBackoff the pause after the first failed attempt, more than 0; it doubles with each further one
  * @param maxBackoff the longest pause, {@code minBackoff} or more; a new leader is found at most so much too late
+ * @param security TLS and the login; empty for a cluster without security
  */
 public record ClientConfig(
         List<HostPort> bootstrapServers,
@@ -27,7 +32,8 @@ public record ClientConfig(
         Duration requestTimeout,
         Duration operationTimeout,
         Duration minBackoff,
-        Duration maxBackoff) {
+        Duration maxBackoff,
+        Optional<ClientSecurity> security) {
     public ClientConfig {
         bootstrapServers = List.copyOf(bootstrapServers);
         Require.that(!bootstrapServers.isEmpty(), "no bootstrap server is given: name at least one as host:port");
@@ -37,6 +43,17 @@ public record ClientConfig(
         Require.that(
                 maxBackoff.compareTo(minBackoff) >= 0,
                 "maxBackoff " + maxBackoff + " is shorter than minBackoff " + minBackoff);
+    }
+
+    /** Without security. */
+    public ClientConfig(
+            List<HostPort> bootstrapServers,
+            String clientId,
+            Duration requestTimeout,
+            Duration operationTimeout,
+            Duration minBackoff,
+            Duration maxBackoff) {
+        this(bootstrapServers, clientId, requestTimeout, operationTimeout, minBackoff, maxBackoff, Optional.empty());
     }
 
     /**
@@ -61,21 +78,48 @@ public record ClientConfig(
 
     /** With another name of the client. */
     public ClientConfig withClientId(String id) {
-        return new ClientConfig(bootstrapServers, id, requestTimeout, operationTimeout, minBackoff, maxBackoff);
+        return new ClientConfig(
+                bootstrapServers, id, requestTimeout, operationTimeout, minBackoff, maxBackoff, security);
     }
 
     /** With another time for one attempt. */
     public ClientConfig withRequestTimeout(Duration timeout) {
-        return new ClientConfig(bootstrapServers, clientId, timeout, operationTimeout, minBackoff, maxBackoff);
+        return new ClientConfig(
+                bootstrapServers, clientId, timeout, operationTimeout, minBackoff, maxBackoff, security);
     }
 
     /** With another time for an operation. */
     public ClientConfig withOperationTimeout(Duration timeout) {
-        return new ClientConfig(bootstrapServers, clientId, requestTimeout, timeout, minBackoff, maxBackoff);
+        return new ClientConfig(bootstrapServers, clientId, requestTimeout, timeout, minBackoff, maxBackoff, security);
     }
 
     /** With other pauses between attempts. */
     public ClientConfig withBackoff(Duration min, Duration max) {
-        return new ClientConfig(bootstrapServers, clientId, requestTimeout, operationTimeout, min, max);
+        return new ClientConfig(bootstrapServers, clientId, requestTimeout, operationTimeout, min, max, security);
+    }
+
+    /** With TLS and a login. */
+    public ClientConfig withSecurity(ClientSecurity secured) {
+        return new ClientConfig(
+                bootstrapServers,
+                clientId,
+                requestTimeout,
+                operationTimeout,
+                minBackoff,
+                maxBackoff,
+                Optional.of(secured));
+    }
+
+    /**
+     * With the TLS and the login of a Kafka client's properties, such as the {@code client.properties} of {@code gokafka secure init}. The
+     * file's other settings are not used.
+     *
+     * @throws ConfigException when the file, or one that it names, cannot be used
+     */
+    public ClientConfig withSecurityOf(Path properties) {
+        return KafkaProperties.read(properties)
+                .security()
+                .map(this::withSecurity)
+                .orElse(this);
     }
 }

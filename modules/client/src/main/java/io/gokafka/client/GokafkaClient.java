@@ -80,7 +80,12 @@ public final class GokafkaClient implements AutoCloseable {
 
     /** A client with a certain transport; the client closes the connections that it opens. */
     public static GokafkaClient connect(ClientConfig config, ClientTransportProvider provider) {
-        return new GokafkaClient(config, provider, provider.open(Settings.defaults()));
+        return new GokafkaClient(
+                config,
+                provider,
+                config.security()
+                        .map(security -> provider.open(Settings.defaults(), security))
+                        .orElseGet(() -> provider.open(Settings.defaults())));
     }
 
     /** A new producer; close it when it has done its work, or close the client. */
@@ -123,6 +128,11 @@ public final class GokafkaClient implements AutoCloseable {
     /** Administration of transactions. */
     public Transactions transactions() {
         return new Transactions(caller);
+    }
+
+    /** Administration of users, rules and quotas. */
+    public Access access() {
+        return new Access(caller);
     }
 
     /** Administration of brokers. */

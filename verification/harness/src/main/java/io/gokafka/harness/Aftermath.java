@@ -7,6 +7,7 @@ import io.gokafka.harness.check.Checker;
 import io.gokafka.harness.check.Report;
 import io.gokafka.harness.check.Verdict;
 import io.gokafka.harness.cluster.BrokerLogs;
+import io.gokafka.harness.cluster.Cluster;
 import io.gokafka.harness.cluster.Node;
 import io.gokafka.harness.fault.Driver;
 import io.gokafka.harness.fault.World;
@@ -128,13 +129,8 @@ final class Aftermath {
         world.cluster().nodes().parallelStream().forEach(Node::kill);
         wrong.addAll(compacted.wrongOnDisks(world.cluster().nodes(), disks));
         Map<String, List<ReplicaLog>> replicas = disks.read(world.cluster().nodes(), partitions, logs, wrong);
-        wrong.addAll(driver.unexpectedEnds());
-        wrong.addAll(driver.unready());
-        world.cluster().nodes().stream()
-                .filter(Node::hasHung)
-                .forEach(n -> wrong.add(n.id() + " was told to end and did not, its threads are in " + n.log()));
         noteProblems();
-        wrong.addAll(BrokerLogs.errors(world.cluster().nodes()));
+        wrong.addAll(wrongOfBrokers(driver, world.cluster()));
         List<Event> events = run.history().events();
         Verdict verdict = Checker.judge(events, logs, replicas, run.shortened());
         return write(evidence, new Report(events, logs).of(verdict), verdict);
@@ -293,5 +289,16 @@ final class Aftermath {
         return partitions.contains(partition)
                 || partition.equals(Changelog.PARTITION)
                 || partition.topic().startsWith("__");
+    }
+
+    /** Brokers that ended by themselves, did not get ready, did not end when they were told to, or logged an error. */
+    static List<String> wrongOfBrokers(Driver driver, Cluster cluster) throws IOException {
+        List<String> found = new ArrayList<>(driver.unexpectedEnds());
+        found.addAll(driver.unready());
+        cluster.nodes().stream()
+                .filter(Node::hasHung)
+                .forEach(n -> found.add(n.id() + " was told to end and did not, its threads are in " + n.log()));
+        found.addAll(BrokerLogs.errors(cluster.nodes()));
+        return found;
     }
 }

@@ -5,6 +5,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.harness.check.Checker;
 import io.gokafka.harness.cluster.Cluster;
+import io.gokafka.harness.cluster.Credentials;
 import io.gokafka.harness.cluster.Layout;
 import io.gokafka.harness.fault.Driver;
 import io.gokafka.harness.fault.Fault;
@@ -78,6 +79,9 @@ final class Attack {
                     + network.name() + environment.why() + storageLimits());
             Layout layout = environment.layout(
                     evidence.folder(), number -> options.storage().isInRocksDb(number, seed));
+            if (options.tls) {
+                Credentials.secure(layout);
+            }
             try (Cluster cluster = new Cluster(layout, network)) {
                 cluster.begin(options.brokers);
 

@@ -53,6 +53,10 @@ record Environment(Path root, boolean proxies, Optional<Path> clock) {
                     "no network namespaces: " + System.getProperty("gokafka.harness.obstacle", "start it by ./attack"));
         }
         boolean proxies = options.network.equals("proxy") || !namespaces;
+        if (options.tls && proxies) {
+            throw new IllegalArgumentException(
+                    "--tls needs network namespaces: proxies tell brokers apart by what they send");
+        }
         Path root = Path.of(System.getProperty("gokafka.root", ".")).toAbsolutePath();
         return new Environment(root, proxies, Clocks.library(root));
     }

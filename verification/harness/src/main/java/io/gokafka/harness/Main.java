@@ -106,7 +106,7 @@ public final class Main {
             System.out.println("broken: " + broken + "; again: ./attack --seed " + broken.getFirst() + " --duration "
                     + options.duration.toSeconds() + "s --faults " + options.faults + " --brokers " + options.brokers
                     + " --workload " + options.workload + " --rate " + options.rate + " --storage " + options.storage
-                    + " --network " + options.network
+                    + " --network " + options.network + (options.tls ? " --tls" : "")
                     + " --writable-within " + options.writableWithin.toSeconds() + "s --equal-within "
                     + options.equalWithin.toSeconds() + "s");
         }

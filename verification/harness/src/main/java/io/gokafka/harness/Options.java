@@ -78,6 +78,9 @@ final class Options {
                             + "seed-N.1, that one to seed-N.2, up to .5")
     Path directory = Path.of(System.getProperty("gokafka.root", ".")).resolve("verification/harness/target/attack");
 
+    @Parameter(names = "--tls", description = "with security=required: TLS on all ports, and clients that log in")
+    boolean tls;
+
     @Parameter(names = "--keep", description = "keep the brokers' data and logs of runs without a violation")
     boolean keep;
 
@@ -110,6 +113,7 @@ final class Options {
                 workload.equals("clients") || isPipeline(),
                 "--workload must be clients or pipeline, not '" + workload + "'");
         require(!isPipeline() || (!dryRun && gaps == 0), "--dry-run and --gaps go with --workload clients only");
+        require(!tls || (!isPipeline() && gaps == 0), "--tls goes with neither --workload pipeline nor --gaps");
         var _ = storage();
         require(
                 network.equals("auto") || network.equals("namespaces") || network.equals("proxy"),

@@ -1,7 +1,6 @@
 package io.gokafka.harness;
 
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.harness.cluster.BrokerLogs;
 import io.gokafka.harness.fault.Driver;
 import io.gokafka.harness.fault.Fault;
 import io.gokafka.harness.fault.Schedule;
@@ -181,9 +180,7 @@ final class PipelineAttack {
 
     private Result report() throws IOException {
         world.cluster().close();
-        wrong.addAll(driver.unexpectedEnds());
-        wrong.addAll(driver.unready());
-        wrong.addAll(BrokerLogs.errors(world.cluster().nodes()));
+        wrong.addAll(Aftermath.wrongOfBrokers(driver, world.cluster()));
         String verdict = wrong.isEmpty() ? "held" : "BROKEN, see " + evidence.folder();
         Result result = new Report(
                 wrong.isEmpty(),

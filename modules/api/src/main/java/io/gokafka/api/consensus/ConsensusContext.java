@@ -3,6 +3,7 @@ package io.gokafka.api.consensus;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.Security;
 import java.util.Map;
 
 /**
@@ -15,6 +16,7 @@ import java.util.Map;
  *     {@link Consensus#updatePeers}
  * @param durability what an acknowledgement means
  * @param settings the configuration, to be read through the plugin's own keys
+ * @param security whether and how connections between brokers are encrypted
  */
 public record ConsensusContext(
         String clusterId,
@@ -22,8 +24,20 @@ public record ConsensusContext(
         HostPort bindAddress,
         Map<BrokerId, HostPort> peers,
         Durability durability,
-        Settings settings) {
+        Settings settings,
+        Security security) {
     public ConsensusContext {
         peers = Map.copyOf(peers);
+    }
+
+    /** Without security. */
+    public ConsensusContext(
+            String clusterId,
+            BrokerId self,
+            HostPort bindAddress,
+            Map<BrokerId, HostPort> peers,
+            Durability durability,
+            Settings settings) {
+        this(clusterId, self, bindAddress, peers, durability, settings, Security.OFF);
     }
 }

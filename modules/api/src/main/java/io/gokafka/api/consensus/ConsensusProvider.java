@@ -23,4 +23,9 @@ public interface ConsensusProvider {
      * @throws ConsensusException when the address cannot be bound; the message tells the operator why
      */
     Consensus start(ConsensusContext context);
+
+    /** Whether the plugin follows {@link ConsensusContext#security}. A broker with {@code security=required} refuses one that does not. */
+    default boolean supportsSecurity() {
+        return false;
+    }
 }

@@ -18,6 +18,7 @@ public record DescribeBroker() implements Request<DescribeBroker.Result> {
      * @param leaders partitions that it leads
      * @param logBytes bytes that its logs take on disk
      * @param features what it knows and what its cluster uses; empty when it is of a version that had no features
+     * @param openPorts the addresses at which other machines reach it without TLS or without a login, each as {@code name host:port}
      */
     public record Result(
             BrokerInfo info,
@@ -27,11 +28,26 @@ public record DescribeBroker() implements Request<DescribeBroker.Result> {
             int replicas,
             int leaders,
             long logBytes,
-            List<Feature> features)
+            List<Feature> features,
+            List<String> openPorts)
             implements Response {
         public Result {
             plugins = List.copyOf(plugins);
             features = List.copyOf(features);
+            openPorts = List.copyOf(openPorts);
+        }
+
+        /** One that tells of no open ports. */
+        public Result(
+                BrokerInfo info,
+                String version,
+                List<String> plugins,
+                Duration uptime,
+                int replicas,
+                int leaders,
+                long logBytes,
+                List<Feature> features) {
+            this(info, version, plugins, uptime, replicas, leaders, logBytes, features, List.of());
         }
 
         /** One that tells of no features. */

@@ -125,7 +125,25 @@ public enum ErrorCode {
     /** The broker does not do this. */
     UNSUPPORTED(false),
     /** A defect in the broker; its log has more. */
-    INTERNAL(false);
+    INTERNAL(false),
+    /** The client has not logged in, its credentials are wrong, or one side does not trust the other's certificate. */
+    UNAUTHENTICATED(false),
+    /** The client's session has ended; nothing was done. It logs in again. */
+    SESSION_ENDED(true),
+    /** The user lacks a right on the topic. That does not say whether the topic exists. */
+    TOPIC_DENIED(false),
+    /** The user lacks a right on the group. */
+    GROUP_DENIED(false),
+    /** The user lacks a right on the transactional id. */
+    TRANSACTIONAL_ID_DENIED(false),
+    /** The user lacks a right on the cluster, or only brokers may ask this. */
+    CLUSTER_DENIED(false),
+    /** The broker runs without security, so it has no rules. */
+    SECURITY_DISABLED(false),
+    /** There is no such user, or it has no such credential. */
+    UNKNOWN_USER(false),
+    /** A user of this name exists. */
+    USER_EXISTS(false);
 
     private final boolean retriable;
 

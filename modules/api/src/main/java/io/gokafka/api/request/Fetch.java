@@ -27,6 +27,13 @@ public record Fetch(
     /** The reader does not look at terms. */
     public static final long ANY_TERM = -1;
 
+    /** The same fetch for no more than so many bytes. */
+    public Fetch atMost(int bytes) {
+        return maxBytes <= bytes
+                ? this
+                : new Fetch(partitions, Math.min(minBytes, bytes), bytes, maxWait, anyReplica, isolation);
+    }
+
     public Fetch {
         partitions = List.copyOf(partitions);
     }

@@ -1,6 +1,8 @@
 package io.gokafka.api.transport;
 
+import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.ClientSecurity;
 
 /**
  * The client's end of a transport, found by {@link java.util.ServiceLoader}.
@@ -14,4 +16,13 @@ public interface ClientTransportProvider {
 
     /** Makes a pool of connections; nothing is connected yet. */
     ClientTransport open(Settings settings);
+
+    /**
+     * Makes a pool of connections over TLS. Its answers fail with {@code UNAUTHENTICATED} when one side refuses the other.
+     *
+     * @throws ConfigException when the plugin has no TLS
+     */
+    default ClientTransport open(Settings settings, ClientSecurity security) {
+        throw new ConfigException("transport " + name() + " cannot connect by TLS: use the transport grpc");
+    }
 }

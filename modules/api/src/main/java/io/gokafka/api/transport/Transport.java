@@ -1,6 +1,7 @@
 package io.gokafka.api.transport;
 
 import io.gokafka.api.HostPort;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -26,6 +27,11 @@ public interface Transport extends AutoCloseable {
      */
     default Map<String, HostPort> namedListeners() {
         return Map.of();
+    }
+
+    /** The addresses at which it serves clients without TLS. The broker warns of those that other machines reach. */
+    default List<HostPort> plainAddresses() {
+        return List.of(boundAddress());
     }
 
     /** Takes no new requests, lets those in progress end within a few seconds, and releases the address. */

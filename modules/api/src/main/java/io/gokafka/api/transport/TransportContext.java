@@ -2,6 +2,7 @@ package io.gokafka.api.transport;
 
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Security;
 
 /**
  * What a transport is given.
@@ -9,9 +10,16 @@ import io.gokafka.api.request.Requests;
  * @param requests the broker's core: every request goes there; safe for use by several threads
  * @param settings the configuration, to be read through the plugin's own keys
  * @param maxRequestBytes the largest request that may be read into memory
- * @param topics the topics that the broker knows
+ * @param topics the topics that the broker knows, whoever may see them
+ * @param security TLS, logins, rights and quotas
  */
-public record TransportContext(Requests requests, Settings settings, int maxRequestBytes, TopicDirectory topics) {
+public record TransportContext(
+        Requests requests, Settings settings, int maxRequestBytes, TopicDirectory topics, Security security) {
+    /** Without security. */
+    public TransportContext(Requests requests, Settings settings, int maxRequestBytes, TopicDirectory topics) {
+        this(requests, settings, maxRequestBytes, topics, Security.OFF);
+    }
+
     /** For a transport that does not look up topics. */
     public TransportContext(Requests requests, Settings settings, int maxRequestBytes) {
         this(requests, settings, maxRequestBytes, TopicDirectory.EMPTY);

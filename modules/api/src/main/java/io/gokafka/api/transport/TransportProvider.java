@@ -23,4 +23,9 @@ public interface TransportProvider {
      * @throws TransportException when the address cannot be bound; the message tells the operator why
      */
     Transport start(TransportContext context);
+
+    /** Whether the plugin follows {@link TransportContext#security}. A broker with {@code security=required} refuses one that does not. */
+    default boolean supportsSecurity() {
+        return false;
+    }
 }

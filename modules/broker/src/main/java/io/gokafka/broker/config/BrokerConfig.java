@@ -189,7 +189,7 @@ public record BrokerConfig(
             return Optional.of(reachable(advertisedKey, settings.get(advertisedKey)));
         }
         HostPort bind = settings.get(bindKey);
-        if (ListenerCheck.isWildcard(bind)) {
+        if (bind.isWildcard()) {
             throw new ConfigException(
                     "setting '" + bindKey.name() + "' is " + bind + ", which others cannot connect to; set '"
                             + advertisedKey.name() + "' to the address under which they reach this broker");
@@ -198,7 +198,7 @@ public record BrokerConfig(
     }
 
     private static HostPort reachable(ConfigKey<HostPort> key, HostPort address) {
-        if (ListenerCheck.isWildcard(address) || address.port() == 0) {
+        if (address.isWildcard() || address.port() == 0) {
             throw new ConfigException("setting '" + key.name() + "' is " + address
                     + ", which others cannot connect to; name a host they can resolve, and its port");
         }

@@ -17,7 +17,8 @@ public final class BrokerKeys {
                         TopicKeys.all(),
                         RetentionKeys.all(),
                         LimitKeys.all(),
-                        IntegrityKeys.all())
+                        IntegrityKeys.all(),
+                        SecurityKeys.all())
                 .<ConfigKey<?>>flatMap(List::stream)
                 .toList();
     }

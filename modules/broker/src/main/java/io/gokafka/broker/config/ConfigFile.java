@@ -17,6 +17,9 @@ import java.util.Map;
 final class ConfigFile {
     private static final long LARGEST = 1 << 20;
 
+    /** In a value: the folder of the file. So a folder with a configuration and its certificates can be copied anywhere. */
+    private static final String FOLDER = "${config-dir}";
+
     private final Path file;
     private final Map<String, LoadedConfig.Entry> entries = new LinkedHashMap<>();
 
@@ -48,8 +51,9 @@ final class ConfigFile {
                     at(number) + ": '" + line + "' is not a setting; write key=value, or # before a comment");
         }
         String key = line.substring(0, equals).strip();
-        LoadedConfig.Entry entry =
-                new LoadedConfig.Entry(line.substring(equals + 1).strip(), at(number));
+        String folder = String.valueOf(file.toAbsolutePath().normalize().getParent());
+        String value = line.substring(equals + 1).strip().replace(FOLDER, folder);
+        LoadedConfig.Entry entry = new LoadedConfig.Entry(value, at(number));
         LoadedConfig.Entry earlier = entries.putIfAbsent(key, entry);
         if (earlier != null) {
             throw new ConfigException("setting '" + key + "' is there twice: " + earlier.origin() + " and line "

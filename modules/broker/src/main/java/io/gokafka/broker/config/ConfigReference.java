@@ -34,7 +34,8 @@ public final class ConfigReference {
                 new Section("Topics", TopicKeys.all()),
                 new Section("Retention", RetentionKeys.all()),
                 new Section("Limits", LimitKeys.all()),
-                new Section("Integrity", IntegrityKeys.all()));
+                new Section("Integrity", IntegrityKeys.all()),
+                new Section("Security", SecurityKeys.all()));
     }
 
     /** A table a section, in Markdown; sections without keys are left out. */

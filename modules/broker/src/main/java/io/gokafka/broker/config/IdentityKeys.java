@@ -32,8 +32,8 @@ public final class IdentityKeys {
     public static final ConfigKey<HostPort> RAFT_ADDR = ConfigKey.address(
             "raft-addr",
             "127.0.0.1:19092",
-            "Where this broker listens for the other brokers' replication traffic. Whoever reaches it can write to the"
-                    + " cluster: keep it in a private network.");
+            "Where this broker listens for the other brokers' replication traffic. Without security=required, whoever reaches it can"
+                    + " write to the cluster.");
 
     public static final ConfigKey<HostPort> RAFT_ADVERTISED_ADDR = ConfigKey.address(
             "raft-advertised-addr",
@@ -88,7 +88,7 @@ public final class IdentityKeys {
                         + "' does not say whose address it is: write id@host:port, as in node2@10.0.0.2:19092");
             }
             HostPort address = HostPort.parse(item.substring(at + 1));
-            if (ListenerCheck.isWildcard(address) || address.port() == 0) {
+            if (address.isWildcard() || address.port() == 0) {
                 throw new IllegalArgumentException("'" + item + "' is no address that can be connected to");
             }
             if (peers.put(new BrokerId(item.substring(0, at)), address) != null) {

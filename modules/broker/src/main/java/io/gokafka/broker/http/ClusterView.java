@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * The cluster as one broker knows it.
@@ -25,6 +26,16 @@ public record ClusterView(
     public ClusterView {
         brokers = List.copyOf(brokers);
         topics = List.copyOf(topics);
+    }
+
+    /** With some of its topics only, chosen by name. */
+    ClusterView only(Predicate<String> shown) {
+        return new ClusterView(
+                clusterId,
+                self,
+                metadataLeader,
+                brokers,
+                topics.stream().filter(topic -> shown.test(topic.name())).toList());
     }
 
     /** A topic. */

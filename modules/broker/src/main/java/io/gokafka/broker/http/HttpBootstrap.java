@@ -1,6 +1,8 @@
 package io.gokafka.broker.http;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.security.Tls;
+import io.gokafka.api.tls.TlsSocket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +18,7 @@ import java.util.Optional;
  * Asks an address for the brokers' addresses over HTTP, so that a broker can join by any member's HTTP address as well as by its
  * client address. A plain socket: the request is one line, and {@code java.net.http} costs a hundred milliseconds to load.
  *
- * <p><b>Threading.</b> Blocks the calling thread for two {@link #TIMEOUT timeouts} at most.
+ * <p><b>Threading.</b> Blocks the calling thread for three {@link #TIMEOUT timeouts} at most.
  */
 public final class HttpBootstrap {
     /** For connecting, and again for the answer. */
@@ -31,16 +33,21 @@ public final class HttpBootstrap {
      * The brokers' addresses of a transport, those that are alive first.
      *
      * @param transport the name of the endpoint, as {@code grpc}
+     * @param tls asks by HTTPS, as a broker
      * @return empty when no gokafka status server answers there: nothing listens, it is another protocol (as the brokers' client
      *     port), or another web server
      */
-    public static Optional<List<HostPort>> addresses(HostPort address, String transport) {
+    public static Optional<List<HostPort>> addresses(HostPort address, String transport, Optional<Tls> tls) {
         var target = address.toSocketAddress();
         if (target.isUnresolved()) {
             return Optional.empty();
         }
-        try (Socket socket = new Socket()) {
+        try (TlsSocket socket = new TlsSocket()) {
             socket.connect(target, (int) TIMEOUT.toMillis());
+            if (tls.isPresent()) {
+                socket.setSoTimeout((int) TIMEOUT.toMillis());
+                socket.handshake(tls.get().connectToBroker());
+            }
             socket.getOutputStream().write(request(address, transport));
             return parse(answer(socket));
         } catch (IOException e) {

@@ -9,6 +9,9 @@ final class HttpLimits {
     /** A request's first line and headers. */
     static final int MAX_HEAD_BYTES = 16 << 10;
 
+    /** What is read and thrown away of a refused request, so that its sender gets to read the refusal. */
+    static final int MAX_DRAINED_BYTES = 64 << 20;
+
     static final int MAX_HEADERS = 64;
 
     static final int MAX_CONNECTIONS = 256;

@@ -1,49 +1,99 @@
 package io.gokafka.broker.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gokafka.broker.group.text.Printable;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLSession;
 
 /**
  * What matters of a request.
  *
  * @param method as {@code GET}
- * @param path without the query
+ * @param path without the query, and not decoded
  * @param query what stands behind the question mark, or nothing
- * @param accepted the media types that the client wants, in lower case; empty: any
+ * @param headers by their names in lower case; of a repeated one, the first
+ * @param body empty when there is none
+ * @param peer who sent it
  */
-record HttpRequest(String method, String path, String query, String accepted) {
+public record HttpRequest(
+        String method, String path, String query, Map<String, String> headers, byte[] body, Peer peer) {
+    /**
+     * The other end of a connection.
+     *
+     * @param remote its address, as {@code host:port}
+     * @param tls empty when the connection is plain
+     */
+    public record Peer(String remote, Optional<SSLSession> tls) {}
+
     /**
      * Reads a request line and headers.
      *
      * @return empty when they are not HTTP/1
      */
-    static Optional<HttpRequest> parse(String head) {
+    static Optional<HttpRequest> parse(String head, Peer peer) {
         List<String> lines = head.lines().toList();
         String[] first = lines.isEmpty() ? new String[0] : lines.getFirst().split(" ", -1);
         if (first.length != 3 || !first[0].matches("[A-Z]+") || !first[2].matches("HTTP/1\\.[01]")) {
             return Optional.empty();
         }
-        String target = first[1].replaceFirst("^https?://[^/?]*", ""); // as proxies have it
-        int mark = target.indexOf('?');
-        return Optional.of(new HttpRequest(
-                first[0],
-                mark < 0 ? target : target.substring(0, mark),
-                mark < 0 ? "" : target.substring(mark + 1),
-                lines.stream()
-                        .map(line -> line.toLowerCase(Locale.ROOT))
-                        .filter(line -> line.startsWith("accept:"))
-                        .map(line -> line.substring("accept:".length()).strip())
-                        .findFirst()
-                        .orElse("")));
+        String[] target = first[1].replaceFirst("^https?://[^/?]*", "").split("\\?", 2); // as proxies have it
+        Map<String, String> headers = new HashMap<>();
+        lines.stream()
+                .skip(1)
+                .map(line -> line.split(":", 2))
+                .filter(pair -> pair.length == 2)
+                .forEach(pair -> headers.putIfAbsent(pair[0].toLowerCase(Locale.ROOT), pair[1].strip()));
+        return Optional.of(
+                new HttpRequest(first[0], target[0], target.length == 2 ? target[1] : "", headers, new byte[0], peer));
     }
 
-    /** The value of a parameter of the query. */
-    Optional<String> parameter(String name) {
+    HttpRequest with(byte[] content) {
+        return new HttpRequest(method, path, query, headers, content, peer);
+    }
+
+    /** Whether it only reads. */
+    public boolean isGet() {
+        return method.equals("GET") || method.equals("HEAD");
+    }
+
+    /** The value of a header, whose name is given in lower case; empty text when there is none. */
+    public String header(String name) {
+        return headers.getOrDefault(name, "");
+    }
+
+    /** The value of a parameter of the query, decoded. */
+    public Optional<String> parameter(String name) {
         return Arrays.stream(query.split("&"))
                 .filter(pair -> pair.startsWith(name + "="))
-                .map(pair -> pair.substring(name.length() + 1))
+                .map(pair -> decoded(pair.substring(name.length() + 1)))
                 .findFirst();
+    }
+
+    /** The parts of the path between its slashes, decoded. */
+    public List<String> segments() {
+        return Arrays.stream(path.split("/"))
+                .skip(1)
+                .map(part -> decoded(part.replace("+", "%2B")))
+                .toList();
+    }
+
+    /** A percent sign that begins no escape stands for itself. */
+    private static String decoded(String text) {
+        String utf8 = new String(text.getBytes(StandardCharsets.ISO_8859_1), UTF_8);
+        return URLDecoder.decode(utf8.replaceAll("%(?!\\p{XDigit}{2})", "%25"), UTF_8);
+    }
+
+    /** Without the headers, which may have a password. */
+    @Override
+    public String toString() {
+        return method + " " + Printable.text(path);
     }
 }

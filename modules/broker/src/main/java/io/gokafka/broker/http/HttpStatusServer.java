@@ -2,11 +2,12 @@ package io.gokafka.broker.http;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.tls.TlsSocket;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Set;
@@ -29,7 +30,8 @@ public final class HttpStatusServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(HttpStatusServer.class.getName());
     private static final int BACKLOG = 128;
 
-    private final ServerSocket server;
+    private final TlsSocket.Server server;
+    private final Security security;
     private final StatusHandler handler;
     private final HostPort boundAddress;
     private final int maxConnections = HttpLimits.connections();
@@ -40,7 +42,8 @@ public final class HttpStatusServer implements AutoCloseable {
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             1, Thread.ofVirtual().name("http-timer").factory());
 
-    private HttpStatusServer(ServerSocket server, StatusHandler handler, HostPort boundAddress) {
+    private HttpStatusServer(TlsSocket.Server server, Security security, StatusHandler handler, HostPort boundAddress) {
+        this.security = security;
         this.server = server;
         this.handler = handler;
         this.boundAddress = boundAddress;
@@ -53,10 +56,13 @@ public final class HttpStatusServer implements AutoCloseable {
      * @param address where to listen; port 0 for any free one
      * @throws ConfigException when the address cannot be bound; the message tells the operator what to do
      */
-    public static HttpStatusServer start(HostPort address, StatusSource source) {
-        ServerSocket socket = bind(address);
+    public static HttpStatusServer start(HostPort address, StatusSource source, Security security) {
+        TlsSocket.Server socket = bind(address);
         HttpStatusServer server = new HttpStatusServer(
-                socket, new StatusHandler(source), new HostPort(address.host(), socket.getLocalPort()));
+                socket,
+                security,
+                new StatusHandler(source, security),
+                new HostPort(address.host(), socket.getLocalPort()));
         server.acceptor.start();
         return server;
     }
@@ -88,7 +94,7 @@ public final class HttpStatusServer implements AutoCloseable {
     private void accept() {
         while (!server.isClosed()) {
             try {
-                Socket socket = server.accept();
+                TlsSocket socket = server.accept();
                 if (connections.size() >= maxConnections) {
                     close(socket);
                     continue;
@@ -103,9 +109,9 @@ public final class HttpStatusServer implements AutoCloseable {
         }
     }
 
-    private void serve(Socket socket) {
+    private void serve(TlsSocket socket) {
         try (socket) {
-            new HttpConnection(socket, timer, handler::answer).serve();
+            new HttpConnection(socket, security, timer, handler).serve();
         } catch (IOException | RejectedExecutionException e) {
             LOG.log(Level.DEBUG, () -> "a connection to the status server ended: " + e.getMessage());
         } finally {
@@ -134,7 +140,7 @@ public final class HttpStatusServer implements AutoCloseable {
         }
     }
 
-    private static ServerSocket bind(HostPort address) {
+    private static TlsSocket.Server bind(HostPort address) {
         InetSocketAddress socketAddress = address.toSocketAddress();
         if (socketAddress.isUnresolved()) {
             throw new ConfigException("cannot listen on http-addr " + address + ": the host '" + address.host()
@@ -151,8 +157,8 @@ public final class HttpStatusServer implements AutoCloseable {
         }
     }
 
-    private static ServerSocket bound(InetSocketAddress address) throws IOException {
-        ServerSocket socket = new ServerSocket();
+    private static TlsSocket.Server bound(InetSocketAddress address) throws IOException {
+        TlsSocket.Server socket = new TlsSocket.Server();
         try {
             socket.bind(address, BACKLOG);
             return socket;

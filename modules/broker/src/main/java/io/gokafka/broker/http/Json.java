@@ -9,12 +9,13 @@ import java.util.OptionalLong;
  * Writes values as JSON (RFC 8259): maps in their iteration order, lists, strings, whole numbers, booleans; an empty optional is
  * {@code null}. Anything else is written as its text. A few dozen lines, as the image holds no JSON library in its boot layer.
  */
-final class Json {
+public final class Json {
     private final StringBuilder out = new StringBuilder();
 
     private Json() {}
 
-    static String of(Object value) {
+    /** The document, with a line break behind it. */
+    public static String of(Object value) {
         Json json = new Json();
         json.value(value);
         return json.out.append('\n').toString();

@@ -49,6 +49,7 @@ import io.gokafka.broker.request.ConfigDescription;
 import io.gokafka.broker.request.RequestHandlers;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
+import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.transaction.TransactionSettings;
@@ -89,6 +90,7 @@ final class BrokerCore implements AutoCloseable {
     private final DiskSpace space;
     private final ClusterMetadata metadata;
     private final Peers peers;
+    private final BrokerSecurity security;
 
     BrokerCore(
             BrokerConfig config,
@@ -98,7 +100,9 @@ final class BrokerCore implements AutoCloseable {
             Consensus consensus,
             ClientTransport connections,
             RequestRouter router,
-            TopicIndex topics) {
+            TopicIndex topics,
+            BrokerSecurity security) {
+        this.security = security;
         this.config = config;
         this.plugins = plugins;
         this.identity = identity;
@@ -117,6 +121,7 @@ final class BrokerCore implements AutoCloseable {
                 () -> ClusterMetadata.create(storage, consensus, config.topics(), InstantSource.system()));
         this.peers = new Peers(plugins.betweenBrokers().name(), connections, metadata::image);
         topics.follow(metadata::image);
+        security.follow(metadata::image);
         parts.add("metadata", metadata);
     }
 
@@ -207,7 +212,8 @@ final class BrokerCore implements AutoCloseable {
                 version,
                 plugins.names(),
                 config.dataDirectory(),
-                config.topics().autoCreate());
+                config.topics().autoCreate(),
+                security);
 
         Membership membership =
                 parts.add("membership", new Membership(directory, endpoints, metadata, consensus, leader));

@@ -7,6 +7,9 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.security.Tls;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.transport.ClientTransport;
@@ -20,10 +23,14 @@ import io.gokafka.broker.http.HttpStatusServer;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
+import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.security.OpenPorts;
 import java.lang.System.Logger.Level;
 import java.time.Clock;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Starts a broker, in this order: configuration and plugins; the data directory's lock; listeners (so that an address in use stops the
@@ -73,19 +80,21 @@ public final class BrokerStartup {
         BrokerId self = config.id();
         DataDirectory directory = parts.add("data directory", DataDirectory.open(config.dataDirectory(), self));
         StatusView status = new StatusView(self);
-        listen(status);
-        ClientTransport connections =
-                parts.add("connections", plugins.betweenBrokers().open(plugins.settings()));
-        Identity identity = identity(directory, connections);
+        BrokerSecurity security =
+                parts.add("security", new BrokerSecurity(plugins.settings(), router::isOpen, InstantSource.system()));
+        listen(status, security);
+        ClientTransport connections = parts.add("connections", plugins.connect(security.toPeers()));
+        Identity identity = identity(directory, connections, security.toPeers());
         Storage storage = parts.add(
                 "storage",
                 new StorageRepair(directory, identity, Clock.systemUTC())
                         .open(folder -> plugins.storage()
                                 .open(new StorageContext(folder, plugins.settings(), Clock.systemUTC()))));
-        Consensus consensus = parts.add("consensus", startConsensus(identity));
+        Consensus consensus = parts.add("consensus", startConsensus(identity, security.ports()));
         BrokerInfo info = new BrokerInfo(self, 0, endpoints, true);
         RunningBroker running = new RunningBroker(info, config.dataDirectory(), parts);
-        BrokerCore core = new BrokerCore(config, plugins, identity, storage, consensus, connections, router, topics);
+        BrokerCore core =
+                new BrokerCore(config, plugins, identity, storage, consensus, connections, router, topics, security);
         parts.add("core", core);
         directory.store(identity); // of a new cluster only now: a start that has failed by here founds none
         core.start(directory, endpoints, status, running, version);
@@ -93,21 +102,30 @@ public final class BrokerStartup {
         return running;
     }
 
-    private void listen(StatusView status) {
+    private void listen(StatusView status, BrokerSecurity security) {
+        Requests guarded = security.guard(router, topics);
+        OpenPorts open = security.openPorts();
         HttpStatusServer http = parts.add(
-                "status server", HttpStatusServer.start(config.listeners().http(), status));
+                "status server", HttpStatusServer.start(config.listeners().http(), status, security.ports()));
         for (TransportProvider provider : plugins.transports()) {
             TransportContext context = new TransportContext(
-                    router, plugins.settings(), config.limits().maxRequestBytes(), topics);
+                    guarded, plugins.settings(), config.limits().maxRequestBytes(), topics, security.ports());
             Transport transport = parts.add("transport " + provider.name(), provider.start(context));
             endpoints.put(provider.name(), transport.advertisedAddress());
             transport.namedListeners().forEach((name, address) -> endpoints.put(provider.name() + "." + name, address));
+            transport.plainAddresses().forEach(address -> open.add(provider.name(), address));
         }
+        if (!security.ports().isRequired()) {
+            open.add(BrokerInfo.HTTP, http.boundAddress());
+            open.add(BrokerInfo.RAFT, config.listeners().raft());
+        }
+        open.judge(security.ports().mode());
         endpoints.put(BrokerInfo.HTTP, config.listeners().httpAdvertised(http.boundAddress()));
         endpoints.put(BrokerInfo.RAFT, config.listeners().raftAdvertised());
     }
 
-    private Identity identity(DataDirectory directory, ClientTransport connections) throws InterruptedException {
+    private Identity identity(DataDirectory directory, ClientTransport connections, Optional<Tls> tls)
+            throws InterruptedException {
         String storage = config.plugins().storage();
         if (directory.identity().isPresent()) {
             Identity known = directory.identity().get();
@@ -117,7 +135,7 @@ public final class BrokerStartup {
                         + ", use another --data-dir, or convert it by 'gokafka storage convert'");
             }
             if (known.peers().size() < 2) {
-                new ClusterCheck(plugins.betweenBrokers().name(), connections)
+                new ClusterCheck(plugins.betweenBrokers().name(), connections, tls)
                         .check(known, config.dataDirectory(), config.joinAddresses());
             }
             return known;
@@ -132,12 +150,12 @@ public final class BrokerStartup {
         if (config.joinAddresses().isEmpty()) {
             return join.bootstrap();
         }
-        Identity joined = join.join(config.joinAddresses(), connections);
+        Identity joined = join.join(config.joinAddresses(), connections, tls);
         directory.store(joined); // at once: the cluster counts on it
         return joined;
     }
 
-    private Consensus startConsensus(Identity identity) {
+    private Consensus startConsensus(Identity identity, Security security) {
         Map<BrokerId, HostPort> peers = new LinkedHashMap<>(identity.peers());
         peers.putAll(config.raftPeers());
         peers.put(config.id(), config.listeners().raftAdvertised());
@@ -148,6 +166,7 @@ public final class BrokerStartup {
                         config.listeners().raft(),
                         peers,
                         config.durability(),
-                        plugins.settings()));
+                        plugins.settings(),
+                        security));
     }
 }

@@ -4,6 +4,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.http.HttpBootstrap;
 import java.nio.file.Path;
@@ -33,8 +34,10 @@ final class ClusterCheck {
 
     private final String transport;
     private final ClientTransport connections;
+    private final Optional<Tls> tls;
 
-    ClusterCheck(String transport, ClientTransport connections) {
+    ClusterCheck(String transport, ClientTransport connections, Optional<Tls> tls) {
+        this.tls = tls;
         this.transport = transport;
         this.connections = connections;
     }
@@ -80,7 +83,7 @@ final class ClusterCheck {
 
     /** The id of the cluster that an address belongs to; empty when nobody there can tell. */
     private Optional<String> clusterOf(HostPort address) throws InterruptedException {
-        for (HostPort target : HttpBootstrap.addresses(address, transport).orElse(List.of(address))) {
+        for (HostPort target : HttpBootstrap.addresses(address, transport, tls).orElse(List.of(address))) {
             try {
                 return Optional.of(connections
                         .broker(target)

@@ -8,12 +8,12 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.http.HttpBootstrap;
 import io.gokafka.broker.state.FeatureLevel;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,7 +70,8 @@ final class ClusterJoin {
      * @throws ConfigException when the cluster refuses
      * @throws RequestException when nobody takes it in in time; the same may succeed later
      */
-    Identity join(List<HostPort> addresses, ClientTransport connections) throws InterruptedException {
+    Identity join(List<HostPort> addresses, ClientTransport connections, Optional<Tls> tls)
+            throws InterruptedException {
         JoinCluster request =
                 new JoinCluster(self, directory, endpoints, Optional.empty(), FeatureLevel.NEWEST.number());
         long deadline = System.nanoTime() + patience.toNanos();
@@ -78,7 +79,10 @@ final class ClusterJoin {
         while (System.nanoTime() < deadline) {
             for (HostPort address : addresses) {
                 try {
-                    return ask(address, request, connections);
+                    return ask(
+                            HttpBootstrap.addresses(address, transport, tls).orElse(List.of(address)),
+                            request,
+                            connections);
                 } catch (RequestException e) {
                     if (!isWorthAnotherTry(e.code())) {
                         throw new ConfigException("cannot join the cluster at " + address + ": " + e.getMessage());
@@ -98,10 +102,9 @@ final class ClusterJoin {
                         + "): --join-addr names the client or HTTP address of a running member");
     }
 
-    private Identity ask(HostPort address, JoinCluster request, ClientTransport connections)
+    private Identity ask(List<HostPort> targets, JoinCluster request, ClientTransport connections)
             throws InterruptedException {
-        List<HostPort> targets =
-                new ArrayList<>(HttpBootstrap.addresses(address, transport).orElse(List.of(address)));
+
         RequestException last =
                 new RequestException(ErrorCode.UNAVAILABLE, "the cluster has no " + transport + " address");
         for (HostPort target : targets) {

@@ -4,13 +4,18 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.security.ClientSecurity;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.api.security.Tls;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.TransportProvider;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerKeys;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.config.PluginKeys;
+import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.group.config.GroupSettings;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.broker.transaction.TransactionSettings;
@@ -54,8 +59,26 @@ record LoadedPlugins(
         keys.addAll(consensus.settings());
         transports.forEach(t -> keys.addAll(t.settings()));
         Settings settings = config.resolve(keys);
+        if (settings.get(SecurityKeys.MODE) == SecurityMode.REQUIRED) {
+            checkSecurity("consensus " + consensus.name(), consensus.supportsSecurity());
+            transports.forEach(t -> checkSecurity("transport " + t.name(), t.supportsSecurity()));
+        }
         return new LoadedPlugins(
                 storage, consensus, transports, betweenBrokers(choice.transports(), plugins), settings, keys);
+    }
+
+    private static void checkSecurity(String plugin, boolean isSupported) {
+        if (!isSupported) {
+            throw new ConfigException("security=required, but the plugin for " + plugin
+                    + " has no TLS and no logins: leave it out, or use security=preferred");
+        }
+    }
+
+    /** Connections to the other brokers.  */
+    ClientTransport connect(Optional<Tls> tls) {
+        return tls.isEmpty()
+                ? betweenBrokers.open(settings)
+                : betweenBrokers.open(settings, ClientSecurity.of(tls.get().brokers()));
     }
 
     /** Nobody asked for it: its plugin may have been removed. */

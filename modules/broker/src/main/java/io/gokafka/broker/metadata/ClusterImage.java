@@ -19,6 +19,7 @@ import java.util.UUID;
  * @param level what brokers may write into replicated logs
  * @param secret by what brokers know each other; empty before the level that brings it
  * @param groupConfigs what is set for consumer groups, by their names; none is empty
+ * @param security users, rules and quotas
  */
 public record ClusterImage(
         List<ClusterRecord.BrokerRegistered> brokers,
@@ -28,7 +29,8 @@ public record ClusterImage(
         long nextProducerId,
         FeatureLevel level,
         Optional<ClusterSecret> secret,
-        Map<String, Map<String, String>> groupConfigs) {
+        Map<String, Map<String, String>> groupConfigs,
+        SecurityImage security) {
 
     /** Before anything is known. */
     public static final ClusterImage EMPTY = new ClusterImage(List.of(), Map.of(), Map.of(), Map.of(), 0);
@@ -40,7 +42,16 @@ public record ClusterImage(
             Map<UUID, String> topicNames,
             Map<PartitionKey, Leader> leaders,
             long nextProducerId) {
-        this(brokers, topics, topicNames, leaders, nextProducerId, FeatureLevel.BASE, Optional.empty(), Map.of());
+        this(
+                brokers,
+                topics,
+                topicNames,
+                leaders,
+                nextProducerId,
+                FeatureLevel.BASE,
+                Optional.empty(),
+                Map.of(),
+                SecurityImage.EMPTY);
     }
 
     /**

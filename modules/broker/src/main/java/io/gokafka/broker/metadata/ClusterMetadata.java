@@ -5,8 +5,11 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupStatus;
+import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
@@ -15,6 +18,7 @@ import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.ReportLeaders;
+import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
@@ -272,6 +276,21 @@ public final class ClusterMetadata implements AutoCloseable {
     /** See {@link GroupConfigDecisions#alter}. */
     public CompletableFuture<AlterGroupConfig.Result> alterConfig(AlterGroupConfig request) {
         return decide(state -> GroupConfigDecisions.alter(state, request, defaults.groups()));
+    }
+
+    /** Changes rules. */
+    public CompletableFuture<AlterAcls.Result> alterAcls(AlterAcls request) {
+        return decide(state -> SecurityDecisions.alter(state, request));
+    }
+
+    /** Changes a user, who may have credentials in the file of initial users. */
+    public CompletableFuture<AlterUser.Result> alterUser(AlterUser request, List<ScramCredential> initial) {
+        return decide(state -> SecurityDecisions.alter(state, request, initial));
+    }
+
+    /** Changes quotas. */
+    public CompletableFuture<AlterQuotas.Result> alterQuotas(AlterQuotas request) {
+        return decide(state -> SecurityDecisions.alter(state, request));
     }
 
     /** See {@link ReassignmentDecisions#reassign}. */

@@ -2,6 +2,10 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.security.ScramCredential;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
@@ -139,4 +143,18 @@ public sealed interface ClusterRecord {
 
     /** The secret by which the cluster's brokers know each other. */
     record SecretSet(ClusterSecret secret) implements ClusterRecord {}
+
+    /** Rules are removed, and then others added. */
+    record AclsChanged(List<Acl> removed, List<Acl> added) implements ClusterRecord {}
+
+    /**
+     * A user has these credentials from now on.
+     *
+     * @param credentials none when it is deleted
+     * @param isInitial whether it also stands in the brokers' file of initial users: its deletion must be remembered then
+     */
+    record UserChanged(String name, List<ScramCredential> credentials, boolean isInitial) implements ClusterRecord {}
+
+    /** An entity has these quotas from now on, or none. */
+    record QuotasChanged(QuotaEntity entity, Map<QuotaType, Double> quotas) implements ClusterRecord {}
 }

@@ -130,6 +130,9 @@ final class ClusterRecordCodec {
                 writeConfigs(out, r.configs());
                 yield RecordKind.GROUP_CONFIGURED;
             }
+            case ClusterRecord.AclsChanged r -> SecurityCodec.write(r, out);
+            case ClusterRecord.UserChanged r -> SecurityCodec.write(r, out);
+            case ClusterRecord.QuotasChanged r -> SecurityCodec.write(r, out);
         };
     }
 
@@ -150,6 +153,9 @@ final class ClusterRecordCodec {
             case LEVEL_RAISED -> new LevelRaised(FeatureLevel.used(in.readInt()));
             case SECRET_SET -> new SecretSet(new ClusterSecret(readBytes(in)));
             case GROUP_CONFIGURED -> new GroupConfigured(in.readUTF(), readConfigs(in));
+            case ACLS_CHANGED -> SecurityCodec.readAcls(in);
+            case USER_CHANGED -> SecurityCodec.readUser(in);
+            case QUOTAS_CHANGED -> SecurityCodec.readQuotas(in);
         };
     }
 

@@ -2,6 +2,7 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.BrokerProof;
+import io.gokafka.api.security.ScramMechanism;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -31,9 +32,9 @@ public final class ClusterSecret {
         return new ClusterSecret(bytes);
     }
 
-    /** Whether a record of the metadata's log with this key has the secret. */
+    /** Whether a record of the metadata's log with this key has the secret, or credentials of a user. */
     public static boolean isRecordOf(byte[] key) {
-        return Arrays.equals(key, RecordKind.SECRET_SET.key());
+        return Arrays.equals(key, RecordKind.SECRET_SET.key()) || Arrays.equals(key, RecordKind.USER_CHANGED.key());
     }
 
     /** For the metadata's log. */
@@ -50,6 +51,11 @@ public final class ClusterSecret {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has " + ALGORITHM, e);
         }
+    }
+
+    /** 64 bytes that all brokers derive alike from a text, and no client can. They reveal no proof. */
+    public byte[] derive(String text) {
+        return ScramMechanism.SHA_512.hmac(bytes, text);
     }
 
     @Override

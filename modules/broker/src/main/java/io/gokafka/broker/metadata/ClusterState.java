@@ -5,6 +5,7 @@ import io.gokafka.api.record.Record;
 import io.gokafka.broker.metadata.ClusterImage.Leader;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterImage.Topic;
+import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRemoved;
 import io.gokafka.broker.metadata.ClusterRecord.GroupConfigured;
@@ -12,12 +13,14 @@ import io.gokafka.broker.metadata.ClusterRecord.LeaderChanged;
 import io.gokafka.broker.metadata.ClusterRecord.LevelRaised;
 import io.gokafka.broker.metadata.ClusterRecord.PartitionsAdded;
 import io.gokafka.broker.metadata.ClusterRecord.ProducerIdsTaken;
+import io.gokafka.broker.metadata.ClusterRecord.QuotasChanged;
 import io.gokafka.broker.metadata.ClusterRecord.ReplicasAssigned;
 import io.gokafka.broker.metadata.ClusterRecord.ReplicasMoved;
 import io.gokafka.broker.metadata.ClusterRecord.SecretSet;
 import io.gokafka.broker.metadata.ClusterRecord.TopicConfigured;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.metadata.ClusterRecord.TopicDeleted;
+import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
 import io.gokafka.broker.state.StateRecord;
@@ -51,6 +54,7 @@ public final class ClusterState implements ReplicatedState {
     private final Map<UUID, String> names = new HashMap<>();
     private final Map<PartitionKey, Leader> leaders = new HashMap<>();
     private final GroupConfigs groupConfigs = new GroupConfigs();
+    private final SecurityState security = new SecurityState();
     private FeatureLevel level = FeatureLevel.BASE;
     private @Nullable ClusterSecret secret;
     private long nextProducerId;
@@ -84,7 +88,8 @@ public final class ClusterState implements ReplicatedState {
                     nextProducerId,
                     level,
                     Optional.ofNullable(secret),
-                    groupConfigs.view());
+                    groupConfigs.view(),
+                    security.view());
             published = image;
         }
         return image;
@@ -117,6 +122,9 @@ public final class ClusterState implements ReplicatedState {
             case LevelRaised r -> level = r.level();
             case SecretSet r -> secret = r.secret();
             case GroupConfigured r -> groupConfigs.apply(r);
+            case AclsChanged r -> security.apply(r);
+            case UserChanged r -> security.apply(r);
+            case QuotasChanged r -> security.apply(r);
         }
     }
 
@@ -160,6 +168,7 @@ public final class ClusterState implements ReplicatedState {
             records.add(new SecretSet(secret));
         }
         records.addAll(groupConfigs.records());
+        records.addAll(security.records());
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeInt(lastNumber);
@@ -180,6 +189,7 @@ public final class ClusterState implements ReplicatedState {
         names.clear();
         leaders.clear();
         groupConfigs.clear();
+        security.clear();
         level = FeatureLevel.BASE;
         secret = null;
         nextProducerId = 0;

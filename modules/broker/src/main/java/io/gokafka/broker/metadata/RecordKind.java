@@ -21,7 +21,10 @@ enum RecordKind {
     LEVEL_RAISED(11, 1, FeatureLevel.BASE),
 
     SECRET_SET(12, 1, FeatureLevel.SECRET),
-    GROUP_CONFIGURED(13, 1, FeatureLevel.GROUP_CONFIGS);
+    GROUP_CONFIGURED(13, 1, FeatureLevel.GROUP_CONFIGS),
+    ACLS_CHANGED(14, 1, FeatureLevel.SECURITY),
+    USER_CHANGED(15, 1, FeatureLevel.SECURITY),
+    QUOTAS_CHANGED(16, 1, FeatureLevel.SECURITY);
 
     private static final RecordKind[] ALL = values();
 

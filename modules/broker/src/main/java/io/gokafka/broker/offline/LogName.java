@@ -33,7 +33,7 @@ public record LogName(LogId log, Optional<TopicPartition> partition, Optional<St
         return new LogName(log, partition, Optional.of(matcher.group(3)));
     }
 
-    /** Whether a record of this log is not to be shown: it has the secret by which the cluster's brokers know each other. */
+    /** Whether a record of this log is not to be shown: it has the secret by which the cluster's brokers know each other, or credentials. */
     public boolean hides(Record record) {
         return log.equals(LogId.CLUSTER) && record.key() != null && ClusterSecret.isRecordOf(record.key());
     }

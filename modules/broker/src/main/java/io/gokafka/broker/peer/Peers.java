@@ -108,7 +108,11 @@ public final class Peers {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RequestException refused) {
-                throw refused;
+                // Trouble with certificates between brokers is not the client's, and passes when an operator mends it.
+                throw refused.code() == ErrorCode.UNAUTHENTICATED
+                        ? new RequestException(
+                                ErrorCode.UNAVAILABLE, refused.failure().message())
+                        : refused;
             }
             throw new RequestException(ErrorCode.INTERNAL, "asking " + address + " failed: " + e.getCause());
         } catch (TimeoutException e) {

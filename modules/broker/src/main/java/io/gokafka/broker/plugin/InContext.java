@@ -7,6 +7,7 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageInspection;
@@ -60,6 +61,11 @@ final class InContext {
         public Consensus start(ConsensusContext context) {
             return withContextLoader(plugin, () -> plugin.start(context));
         }
+
+        @Override
+        public boolean supportsSecurity() {
+            return plugin.supportsSecurity();
+        }
     }
 
     record OfTransport(TransportProvider plugin) implements TransportProvider {
@@ -77,6 +83,11 @@ final class InContext {
         public Transport start(TransportContext context) {
             return withContextLoader(plugin, () -> plugin.start(context));
         }
+
+        @Override
+        public boolean supportsSecurity() {
+            return plugin.supportsSecurity();
+        }
     }
 
     record OfClientTransport(ClientTransportProvider plugin) implements ClientTransportProvider {
@@ -88,6 +99,11 @@ final class InContext {
         @Override
         public ClientTransport open(Settings settings) {
             return withContextLoader(plugin, () -> plugin.open(settings));
+        }
+
+        @Override
+        public ClientTransport open(Settings settings, ClientSecurity security) {
+            return withContextLoader(plugin, () -> plugin.open(settings, security));
         }
     }
 }

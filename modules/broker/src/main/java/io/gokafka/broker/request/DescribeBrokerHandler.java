@@ -18,10 +18,17 @@ final class DescribeBrokerHandler implements Handler<DescribeBroker, DescribeBro
     private final List<String> plugins;
     private final HostedPartitions hosted;
     private final ClusterDirectory directory;
+    private final List<String> openPorts;
     private final long startNanos = System.nanoTime();
 
     DescribeBrokerHandler(
-            BrokerId self, String version, List<String> plugins, HostedPartitions hosted, ClusterDirectory directory) {
+            BrokerId self,
+            String version,
+            List<String> plugins,
+            HostedPartitions hosted,
+            ClusterDirectory directory,
+            List<String> openPorts) {
+        this.openPorts = openPorts;
         this.self = self;
         this.version = version;
         this.plugins = plugins;
@@ -45,6 +52,7 @@ final class DescribeBrokerHandler implements Handler<DescribeBroker, DescribeBro
                         .map(HostedPartition::replica)
                         .mapToLong(r -> r.log().sizeInBytes())
                         .sum(),
-                Features.at(directory.level())));
+                Features.at(directory.level()),
+                openPorts));
     }
 }

@@ -15,6 +15,7 @@ import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.PartitionLeader;
+import io.gokafka.broker.security.BrokerSecurity;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -32,6 +33,7 @@ public final class RequestHandlers {
     private final DescribeBrokerHandler describeBroker;
     private final Path dataDirectory;
     private final boolean autoCreateTopics;
+    private final BrokerSecurity security;
 
     /** Makes them. */
     public RequestHandlers(
@@ -47,7 +49,9 @@ public final class RequestHandlers {
             String version,
             List<String> plugins,
             Path dataDirectory,
-            boolean autoCreateTopics) {
+            boolean autoCreateTopics,
+            BrokerSecurity security) {
+        this.security = security;
         this.cluster = cluster;
         this.metadata = metadata;
         this.hosted = hosted;
@@ -57,7 +61,8 @@ public final class RequestHandlers {
         this.removal = removal;
         this.describeConfig = describeConfig;
         this.self = self;
-        this.describeBroker = new DescribeBrokerHandler(self, version, plugins, hosted, cluster);
+        this.describeBroker = new DescribeBrokerHandler(
+                self, version, plugins, hosted, cluster, security.openPorts().all());
         this.dataDirectory = dataDirectory;
         this.autoCreateTopics = autoCreateTopics;
     }
@@ -68,7 +73,10 @@ public final class RequestHandlers {
         TopicCreation creation = new TopicCreation(metadata, leader, cluster);
         TopicLookup lookup = new TopicLookup(metadata, hosted, cluster, creation, failures, autoCreateTopics);
         router.add(Produce.class, new ProduceHandler(lookup));
-        router.add(Fetch.class, new FetchHandler(lookup, failures));
+        FetchHandler fetch = new FetchHandler(lookup, failures);
+        router.add(
+                Fetch.class,
+                (request, context) -> fetch.handle(security.quotas().limit(request, context), context));
         new PartitionHandlers(hosted, lookup, failures, new MetadataLogEnds(metadata, leader), dataDirectory)
                 .addTo(router);
         router.add(Metadata.class, new MetadataHandler(metadata, leader, cluster, lookup, MetadataHandler.CREATION));
@@ -81,6 +89,7 @@ public final class RequestHandlers {
         router.add(ListConfiguredGroups.class, describeConfig::configuredGroups);
         new ClusterHandlers(metadata, leader, creation, removal, cluster).addTo(router);
         new GroupHandlers(metadata, hosted, cluster, creation).addTo(router);
+        new SecurityHandlers(metadata, leader, security).addTo(router);
         ProducerIds ids = new ProducerIds(metadata, leader);
         new TransactionHandlers(metadata, cluster, creation, failures, ids, transactions, leader::isBroker)
                 .addTo(router);

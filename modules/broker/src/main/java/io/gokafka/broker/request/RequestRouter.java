@@ -33,6 +33,11 @@ public final class RequestRouter implements Requests {
         handlers.put(kind, handler);
     }
 
+    /** Adds a handler that may wait. */
+    <Q extends Request<R>, R extends Response> void addBlocking(Class<Q> kind, BlockingHandler<Q, R> handler) {
+        add(kind, handler);
+    }
+
     /** Sets what is told of features while requests are served; before {@link #open}. */
     void tellFeatures(Supplier<List<Feature>> source) {
         features = source;

@@ -34,7 +34,10 @@ public enum FeatureLevel {
     GROUP_CONFIGS(3, Map.of()),
 
     /** Partitions have markers of transactions, groups have offsets that wait for a transaction's end, and there is {@code __transaction_state}. */
-    TRANSACTIONS(4, Map.of("transaction.version", 2));
+    TRANSACTIONS(4, Map.of("transaction.version", 2)),
+
+    /** The metadata has users, rules and quotas. */
+    SECURITY(5, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];

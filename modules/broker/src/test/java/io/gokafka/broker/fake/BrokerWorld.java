@@ -47,6 +47,7 @@ import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.request.ConfigDescription;
 import io.gokafka.broker.request.RequestHandlers;
 import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.transaction.TransactionSettings;
 import io.gokafka.tck.consensus.Await;
@@ -155,7 +156,8 @@ public final class BrokerWorld implements AutoCloseable {
                         "test",
                         List.of(),
                         Path.of("").toAbsolutePath(),
-                        true)
+                        true,
+                        new BrokerSecurity(Settings.defaults(), router::isOpen, InstantSource.system()))
                 .open(router);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.security.Security;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,11 +18,12 @@ import org.junit.jupiter.api.Test;
 class HttpBootstrapTest {
     @Test
     void addressesComeFromAStatusServer() {
-        try (HttpStatusServer server = HttpStatusServer.start(TestStatus.ANY_PORT, new TestStatus())) {
+        try (HttpStatusServer server = HttpStatusServer.start(TestStatus.ANY_PORT, new TestStatus(), Security.OFF)) {
             assertEquals(
                     Optional.of(List.of(HostPort.parse("[::1]:9092"), HostPort.parse("[::1]:9091"))),
-                    HttpBootstrap.addresses(server.boundAddress(), "grpc"));
-            assertEquals(Optional.of(List.of()), HttpBootstrap.addresses(server.boundAddress(), "none"));
+                    HttpBootstrap.addresses(server.boundAddress(), "grpc", Optional.empty()));
+            assertEquals(
+                    Optional.of(List.of()), HttpBootstrap.addresses(server.boundAddress(), "none", Optional.empty()));
         }
     }
 
@@ -58,15 +60,18 @@ class HttpBootstrapTest {
             port = free.getLocalPort();
         }
 
-        assertEquals(Optional.empty(), HttpBootstrap.addresses(new HostPort("127.0.0.1", port), "grpc"));
-        assertEquals(Optional.empty(), HttpBootstrap.addresses(HostPort.parse("no-such-host.invalid:1"), "grpc"));
+        assertEquals(
+                Optional.empty(), HttpBootstrap.addresses(new HostPort("127.0.0.1", port), "grpc", Optional.empty()));
+        assertEquals(
+                Optional.empty(),
+                HttpBootstrap.addresses(HostPort.parse("no-such-host.invalid:1"), "grpc", Optional.empty()));
     }
 
     /** Asks a server that answers with these bytes, and then closes the connection or keeps it. */
     private static Optional<List<HostPort>> answerOf(byte[] bytes, boolean closes) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> serve(server, bytes, closes));
-            return HttpBootstrap.addresses(new HostPort("127.0.0.1", server.getLocalPort()), "grpc");
+            return HttpBootstrap.addresses(new HostPort("127.0.0.1", server.getLocalPort()), "grpc", Optional.empty());
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.security.Security;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class HttpStatusServerTest {
     private final TestStatus status = new TestStatus();
-    private HttpStatusServer server = HttpStatusServer.start(TestStatus.ANY_PORT, status);
+    private HttpStatusServer server = HttpStatusServer.start(TestStatus.ANY_PORT, status, Security.OFF);
     private final HostPort address = server.boundAddress();
 
     @AfterEach
@@ -174,17 +175,20 @@ class HttpStatusServerTest {
     @Test
     void sourceThatFailsGivesAnErrorAndNoStack() throws IOException {
         server.close();
-        server = HttpStatusServer.start(TestStatus.ANY_PORT, new StatusSource() {
-            @Override
-            public Readiness readiness() {
-                throw new IllegalStateException("secret");
-            }
+        server = HttpStatusServer.start(
+                TestStatus.ANY_PORT,
+                new StatusSource() {
+                    @Override
+                    public Readiness readiness() {
+                        throw new IllegalStateException("secret");
+                    }
 
-            @Override
-            public ClusterView cluster() {
-                throw new IllegalStateException("secret");
-            }
-        });
+                    @Override
+                    public ClusterView cluster() {
+                        throw new IllegalStateException("secret");
+                    }
+                },
+                Security.OFF);
 
         String answer = RawHttp.get(server.boundAddress(), "/cluster");
 
@@ -194,8 +198,8 @@ class HttpStatusServerTest {
 
     @Test
     void portInUseIsToldWithTheAddressAndWhatToDo() {
-        String message =
-                String.valueOf(assertThrows(ConfigException.class, () -> HttpStatusServer.start(address, status))
+        String message = String.valueOf(
+                assertThrows(ConfigException.class, () -> HttpStatusServer.start(address, status, Security.OFF))
                         .getMessage());
 
         assertTrue(message.startsWith("cannot listen on http-addr " + address + ": "), message);
@@ -206,8 +210,9 @@ class HttpStatusServerTest {
     void hostThatIsUnknownIsTold() {
         HostPort unknown = HostPort.parse("no-such-host.invalid:1");
 
-        assertTrue(String.valueOf(assertThrows(ConfigException.class, () -> HttpStatusServer.start(unknown, status))
-                        .getMessage())
+        assertTrue(String.valueOf(
+                        assertThrows(ConfigException.class, () -> HttpStatusServer.start(unknown, status, Security.OFF))
+                                .getMessage())
                 .contains("the host 'no-such-host.invalid' is unknown"));
     }
 
@@ -216,7 +221,7 @@ class HttpStatusServerTest {
         server.close();
         server.close();
 
-        server = HttpStatusServer.start(address, status);
+        server = HttpStatusServer.start(address, status, Security.OFF);
         assertEquals(address, server.boundAddress());
     }
 

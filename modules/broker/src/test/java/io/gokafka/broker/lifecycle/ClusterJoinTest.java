@@ -25,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class ClusterJoinTest {
     /** Its disk was lost, and it was taken out of the cluster: it is asked whether it is new, and is not. */
     @Test
     void founderThatJoinsItsOwnClusterDoesNotBeginItAnew() throws Exception {
-        Identity joined = join.join(List.of(nobody()), new Members());
+        Identity joined = join.join(List.of(nobody()), new Members(), Optional.empty());
 
         assertEquals(List.of(SELF), joined.metadataVoters());
         assertTrue(joined.begun());
@@ -66,7 +67,8 @@ class ClusterJoinTest {
         HostPort address = nobody();
 
         RequestException late = assertThrows(
-                RequestException.class, () -> join(Duration.ofMillis(1)).join(List.of(address), down));
+                RequestException.class,
+                () -> join(Duration.ofMillis(1)).join(List.of(address), down, Optional.empty()));
 
         assertEquals(ErrorCode.TIMEOUT, late.code());
         assertTrue(String.valueOf(late.getMessage()).contains("--join-addr names"), late::toString);
@@ -76,7 +78,9 @@ class ClusterJoinTest {
     void joinThatFailedWithTheLeaderOfTheMetadataIsTriedAgain() throws Exception {
         Members members = new Members(ErrorCode.INTERNAL, ErrorCode.NO_LEADER);
 
-        assertEquals("cluster", join.join(List.of(nobody()), members).clusterId());
+        assertEquals(
+                "cluster",
+                join.join(List.of(nobody()), members, Optional.empty()).clusterId());
     }
 
     @Test
@@ -84,7 +88,7 @@ class ClusterJoinTest {
         Members members = new Members(ErrorCode.BROKER_ID_TAKEN);
         HostPort address = nobody();
 
-        assertThrows(ConfigException.class, () -> join.join(List.of(address), members));
+        assertThrows(ConfigException.class, () -> join.join(List.of(address), members, Optional.empty()));
     }
 
     private static HostPort nobody() throws IOException {

@@ -2,10 +2,12 @@ package io.gokafka.cli.command;
 
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
+import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +31,28 @@ final class BrokersListCommand implements Command {
             Metadata.Result cluster = client.brokers().cluster();
             FeatureLevels levels = new FeatureLevels(client.brokers().describeAll(PATIENCE));
             output.show(invocation.out(), () -> table(cluster, levels), json -> json(json, cluster, levels));
+            warnOfOpenPorts(invocation, levels.brokers());
         }
         return ExitCode.OK;
+    }
+
+    /** On standard error, so that scripts which read the table go on working. */
+    private static void warnOfOpenPorts(Invocation invocation, List<DescribeBroker.Result> brokers) {
+        List<DescribeBroker.Result> open =
+                brokers.stream().filter(broker -> !broker.openPorts().isEmpty()).toList();
+        invocation.out().flush();
+        open.forEach(broker -> invocation
+                .terminal()
+                .err()
+                .println(Texts.printable("warning: " + broker.info().id()
+                        + " is open to everyone who reaches it, without TLS or a login: "
+                        + String.join(", ", broker.openPorts()))));
+        if (!open.isEmpty()) {
+            invocation
+                    .terminal()
+                    .err()
+                    .println("Secure the cluster by: gokafka secure init --hosts HOST,...  (see docs/security.md)");
+        }
     }
 
     private static Table table(Metadata.Result cluster, FeatureLevels levels) {
@@ -75,6 +97,10 @@ final class BrokersListCommand implements Command {
                     .field("leads", leads(cluster, broker))
                     .field("replicas", replicas(cluster, broker));
             levels.known(broker.id()).ifPresent(level -> json.field("knownFeatureLevel", level));
+            levels.brokers().stream()
+                    .filter(told -> told.info().id().equals(broker.id())
+                            && !told.openPorts().isEmpty())
+                    .forEach(told -> json.strings("openPorts", told.openPorts()));
             json.endObject();
         }
         json.endArray().endObject();

@@ -20,6 +20,9 @@ final class CommandHabits {
             transactions: transaction txn txns kafka-transactions
             brokers: broker
             plugins: plugin
+            users: user
+            acls: acl
+            quotas: quota
             produce: producer console-producer kafka-console-producer -P
             """);
 

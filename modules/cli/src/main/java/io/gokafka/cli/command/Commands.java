@@ -42,6 +42,21 @@ public final class Commands {
             new CommandSpec("brokers describe", "ID", "show a broker's version, plugins, replicas and disk use"),
             new CommandSpec("brokers logs", "ID", "show what each log of a broker takes on its disk"),
             new CommandSpec("brokers remove", "ID", "take a broker out of the cluster for good, or give that up"),
+            new CommandSpec(
+                    "secure init", "", "make a CA, certificates, an admin user, and configurations that use them"),
+            new CommandSpec("secure renew", "", "make a new certificate for the brokers"),
+            new CommandSpec("secure certificate", "USER", "make a certificate that a user logs in with"),
+            new CommandSpec("users create", "USER", "create a user with a password"),
+            new CommandSpec("users password", "USER", "change a user's password, which ends its sessions"),
+            new CommandSpec("users list", "", "list the users that have a password"),
+            new CommandSpec("users delete", "USER", "delete a user, which ends its sessions"),
+            new CommandSpec("acls allow", "USER", "allow a user something"),
+            new CommandSpec("acls deny", "USER", "deny a user something, whatever other rules allow"),
+            new CommandSpec("acls remove", "USER", "remove rules of a user"),
+            new CommandSpec("acls list", "[USER]", "list the rules"),
+            new CommandSpec("acls check", "USER", "show whether a user may do something, and why"),
+            new CommandSpec("quotas set", "", "limit the bytes and requests of a user or a client id"),
+            new CommandSpec("quotas list", "", "list the quotas"),
             new CommandSpec("storage inspect", "DIR", "show what is in a stopped broker's data directory"),
             new CommandSpec("storage verify", "DIR", "read all of a stopped broker's data, and show what is damaged"),
             new CommandSpec("storage dump", "DIR", "show the batches of one log of a stopped broker"),
@@ -87,6 +102,20 @@ public final class Commands {
             case "brokers describe" -> new BrokersDescribeCommand();
             case "brokers logs" -> new BrokersLogsCommand();
             case "brokers remove" -> new BrokersRemoveCommand();
+            case "secure init" -> new SecureInitCommand();
+            case "secure renew" -> new SecureRenewCommand();
+            case "secure certificate" -> new SecureCertificateCommand();
+            case "users create" -> new UsersPasswordCommand(true);
+            case "users password" -> new UsersPasswordCommand(false);
+            case "users list" -> new UsersListCommand();
+            case "users delete" -> new UsersDeleteCommand();
+            case "acls allow" -> new AclsAddCommand(true);
+            case "acls deny" -> new AclsAddCommand(false);
+            case "acls remove" -> new AclsRemoveCommand();
+            case "acls list" -> new AclsListCommand();
+            case "acls check" -> new AclsCheckCommand();
+            case "quotas set" -> new QuotasSetCommand();
+            case "quotas list" -> new QuotasListCommand();
             case "storage inspect" -> new StorageInspectCommand();
             case "storage verify" -> new StorageVerifyCommand();
             case "storage dump" -> new StorageDumpCommand();

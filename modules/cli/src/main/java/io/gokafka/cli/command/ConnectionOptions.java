@@ -4,8 +4,11 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.HostPort;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.secure.SecureFolder;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -17,6 +20,8 @@ final class ConnectionOptions {
     /** The environment's word for which cluster. */
     static final String VARIABLE = "GOKAFKA_BOOTSTRAP_SERVER";
 
+    static final String CONFIG_VARIABLE = "GOKAFKA_COMMAND_CONFIG";
+    private static final String USUAL_CONFIG = SecureFolder.DEFAULT + "/client.properties";
     private static final String DEFAULT = "127.0.0.1:9092";
 
     /** What an operation gets when a broker was found only at the end of the time. */
@@ -37,6 +42,14 @@ final class ConnectionOptions {
             description = "How long to try, as 500ms, 10s or 2m (default 15s; brokers remove: 2m; produce: 2m a record;"
                     + " consume: 30s)")
     private @Nullable Duration timeout;
+
+    @Parameter(
+            names = "--command-config",
+            order = 82,
+            placeholder = "FILE",
+            description = "A Kafka client's properties, for TLS and the login (default: the environment's "
+                    + CONFIG_VARIABLE + ", or " + USUAL_CONFIG + " if the broker needs TLS)")
+    private @Nullable Path properties;
 
     boolean isBootstrapSet() {
         return bootstrap != null;
@@ -60,8 +73,13 @@ final class ConnectionOptions {
     GokafkaClient connect(Invocation invocation, Duration usualTimeout) {
         Duration time = timeout().orElse(usualTimeout);
         ClientConfig config = config(invocation).withClientId("gokafka-cli");
+        Optional<Path> named = Optional.ofNullable(properties)
+                .or(() -> invocation.terminal().variable(CONFIG_VARIABLE).map(Path::of));
+        config = named.isPresent() ? config.withSecurityOf(named.get()) : config;
         long start = System.nanoTime();
-        awaitBroker(invocation.connector(), config.bootstrapServers(), time);
+        if (awaitBroker(invocation.connector(), config.bootstrapServers(), time) && named.isEmpty()) {
+            config = config.withSecurityOf(usualConfig());
+        }
         // A time that the user has named is for all of it.
         Duration left = timeout().isEmpty() ? time : time.minusNanos(System.nanoTime() - start);
         Duration operation = left.compareTo(LEAST) < 0 ? LEAST : left;
@@ -71,9 +89,18 @@ final class ConnectionOptions {
                 .connect(config.withOperationTimeout(operation).withRequestTimeout(attempt));
     }
 
-    private void awaitBroker(Connector connector, List<HostPort> addresses, Duration time) {
+    private static Path usualConfig() {
+        Path file = Path.of(USUAL_CONFIG);
+        if (!Files.exists(file)) {
+            throw CliException.usage("the broker needs TLS and a login: add --command-config FILE, or set "
+                    + CONFIG_VARIABLE + ", with a file such as the client.properties of 'gokafka secure init'");
+        }
+        return file;
+    }
+
+    private boolean awaitBroker(Connector connector, List<HostPort> addresses, Duration time) {
         try {
-            connector.awaitBroker(addresses, timeout(), time);
+            return connector.awaitBroker(addresses, timeout(), time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw CliException.of(ExitCode.INTERRUPTED, "interrupted while looking for a broker", e);

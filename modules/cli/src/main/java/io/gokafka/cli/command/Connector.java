@@ -19,7 +19,10 @@ public interface Connector {
      * @param asked how long the user wants to wait, if he has said so
      * @param usual how long the command waits where a broker is being started
      * @throws io.gokafka.cli.error.CliException when there is none
+     * @return whether the broker takes TLS only
      */
-    default void awaitBroker(List<HostPort> addresses, Optional<Duration> asked, Duration usual)
-            throws InterruptedException {}
+    default boolean awaitBroker(List<HostPort> addresses, Optional<Duration> asked, Duration usual)
+            throws InterruptedException {
+        return false;
+    }
 }

@@ -36,6 +36,11 @@ final class FlagHabits {
             same("", "-o --format", "--output"),
             pair("", "--json -J", "--output", "json"),
             other("", "--zookeeper", "there is no ZooKeeper; write --bootstrap-server HOST:PORT"),
+            same("", "--consumer.config --producer.config --consumer-config --producer-config", "--command-config"),
+            other(
+                    "users secure",
+                    "--password",
+                    "a flag would stand in the process list; write --password-file FILE, or - for standard input"),
             same("server join", "--override", "--set"),
             same(RECORDS, "-t", "--topic"),
             same(RECORDS + " topics groups", "-p", "--partition"),

@@ -22,8 +22,8 @@ public final class PluginConnector implements Connector {
     }
 
     @Override
-    public void awaitBroker(List<HostPort> addresses, Optional<Duration> asked, Duration usual)
+    public boolean awaitBroker(List<HostPort> addresses, Optional<Duration> asked, Duration usual)
             throws InterruptedException {
-        new FirstContact(addresses).await(asked, usual);
+        return new FirstContact(addresses).await(asked, usual);
     }
 }

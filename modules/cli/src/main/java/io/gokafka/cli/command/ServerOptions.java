@@ -103,6 +103,7 @@ final class ServerOptions {
     static Map<String, String> brokerEnvironment(Terminal terminal) {
         Map<String, String> environment = new HashMap<>(terminal.environment());
         environment.remove(ConnectionOptions.VARIABLE);
+        environment.remove(ConnectionOptions.CONFIG_VARIABLE);
         environment.remove("GOKAFKA_DEBUG");
         environment.remove(Installation.CONFIG_VARIABLE);
         return environment;

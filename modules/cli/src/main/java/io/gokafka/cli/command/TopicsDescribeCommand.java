@@ -1,13 +1,16 @@
 package io.gokafka.cli.command;
 
 import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Describes a topic, with the offsets of its partitions. */
@@ -27,8 +30,8 @@ final class TopicsDescribeCommand implements Command {
             Metadata.Topic topic = client.topics().describe(name);
             List<TopicViews.Offsets> offsets = PartitionOffsets.of(
                     client.topics(), topic, connection.timeout().orElse(FOR_OFFSETS));
-            TopicViews.Whole whole =
-                    new TopicViews.Whole(topic, offsets, client.topics().settings(name), moves(client, name));
+            TopicViews.Whole whole = new TopicViews.Whole(
+                    topic, offsets, ifAllowed(() -> client.topics().settings(name)), moves(client, name));
             if (!output.isJson()) {
                 invocation.out().text(heading(whole));
             }
@@ -38,7 +41,7 @@ final class TopicsDescribeCommand implements Command {
     }
 
     private static Map<Integer, Reassignment> moves(GokafkaClient client, String topic) {
-        return client.partitions().moving().stream()
+        return ifAllowed(client.partitions()::moving).stream()
                 .filter(move -> move.topic().equals(topic))
                 .collect(Collectors.toMap(Reassignment::partition, move -> move));
     }
@@ -47,6 +50,21 @@ final class TopicsDescribeCommand implements Command {
         Metadata.Topic topic = whole.topic();
         return "Topic:               " + topic.name() + "\nId:                  " + topic.id()
                 + "\nReplication factor:  " + topic.replicationFactor() + "\nSettings:            "
-                + SettingViews.changed(whole.settings()) + "\n\n";
+                + (whole.settings().isEmpty()
+                        ? "not shown without the right describe-configs"
+                        : SettingViews.changed(whole.settings()))
+                + "\n\n";
+    }
+
+    /** Who may see a topic need not be allowed to see its settings or the cluster's moves. */
+    private static <T> List<T> ifAllowed(Supplier<List<T>> question) {
+        try {
+            return question.get();
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.TOPIC_DENIED || e.code() == ErrorCode.CLUSTER_DENIED) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 }

@@ -48,15 +48,16 @@ public final class FirstContact {
      * @param asked how long the user wants to wait, if he has said so
      * @param usual how long to wait for a broker that is being started
      * @throws CliException when there is none
+     * @return whether the broker takes TLS only
      */
-    public void await(Optional<Duration> asked, Duration usual) throws InterruptedException {
+    public boolean await(Optional<Duration> asked, Duration usual) throws InterruptedException {
         long start = System.nanoTime();
         Duration patience = asked.orElse(LOOK);
         boolean isFinal = asked.isPresent();
         while (true) {
             List<Finding> findings = look();
-            if (findings.stream().anyMatch(Finding.Broker.class::isInstance)) {
-                return;
+            if (findings.stream().anyMatch(Finding::isBroker)) {
+                return findings.contains(new Finding.Secured());
             }
             if (findings.stream().allMatch(Finding.Stranger.class::isInstance)) {
                 throw nobody(findings);
@@ -94,7 +95,7 @@ public final class FirstContact {
                 break;
             }
             findings.set(next.place(), next.finding());
-            if (next.finding() instanceof Finding.Broker) {
+            if (next.finding().isBroker()) {
                 break;
             }
         }
@@ -113,7 +114,7 @@ public final class FirstContact {
 
     private static String text(Finding finding) {
         return switch (finding) {
-            case Finding.Broker() -> "";
+            case Finding.Broker _, Finding.Secured _ -> "";
             case Finding.Nothing(String text) -> text;
             case Finding.Stranger(String text) -> text;
         };

@@ -117,6 +117,9 @@ final class Port {
 
     /** Our listener for Kafka's clients names the right port. */
     private Finding goodbye(String reason) {
+        if (reason.contains("needs TLS")) {
+            return new Finding.Secured();
+        }
         Matcher right = NATIVE.matcher(reason);
         return right.find()
                 ? new Finding.Stranger(address + " is the port for Kafka clients; use " + right.group(1))

@@ -25,7 +25,7 @@ public final class JGroupsConsensusProvider implements ConsensusProvider {
 
     @Override
     public Consensus start(ConsensusContext context) {
-        JGroupsSettings settings = JGroupsSettings.of(context.settings());
+        JGroupsSettings settings = JGroupsSettings.of(context.settings(), context.security());
         try {
             MainChannel channel = MainChannel.open(
                     context.clusterId(), context.self(), context.bindAddress(), context.peers(), settings);
@@ -37,6 +37,11 @@ public final class JGroupsConsensusProvider implements ConsensusProvider {
             throw new ConsensusException.Refused(
                     "cannot listen for other brokers on " + context.bindAddress() + ": " + rootMessage(e), e);
         }
+    }
+
+    @Override
+    public boolean supportsSecurity() {
+        return true;
     }
 
     private static String rootMessage(Throwable failure) {

@@ -2,6 +2,7 @@ package io.gokafka.consensus.jgroups;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.Security;
 import io.gokafka.raft.RaftSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,8 +15,10 @@ import java.util.List;
  * @param maxFrame connections that announce a larger message, in bytes, are closed
  * @param failureTimeout a broker that is silent for so long is taken for dead
  * @param verifyTimeout how long a broker whose connection broke may take to answer
+ * @param security TLS between brokers
  */
-public record JGroupsSettings(RaftSettings raft, int maxFrame, Duration failureTimeout, Duration verifyTimeout) {
+public record JGroupsSettings(
+        RaftSettings raft, int maxFrame, Duration failureTimeout, Duration verifyTimeout, Security security) {
     private static final String PREFIX = "consensus.jgroups.";
     private static final long MIB = 1 << 20;
     private static final RaftSettings.Keys RAFT = new RaftSettings.Keys(PREFIX);
@@ -46,12 +49,18 @@ public record JGroupsSettings(RaftSettings raft, int maxFrame, Duration failureT
         return List.copyOf(keys);
     }
 
-    /** Reads them. */
+    /** Reads them, for a broker without TLS. */
     public static JGroupsSettings of(Settings settings) {
+        return of(settings, Security.OFF);
+    }
+
+    /** Reads them. */
+    public static JGroupsSettings of(Settings settings, Security security) {
         return new JGroupsSettings(
                 RAFT.read(settings),
                 Math.toIntExact(settings.get(MAX_FRAME)),
                 settings.get(FAILURE_TIMEOUT),
-                settings.get(VERIFY_TIMEOUT));
+                settings.get(VERIFY_TIMEOUT),
+                security);
     }
 }

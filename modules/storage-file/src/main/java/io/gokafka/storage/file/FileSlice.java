@@ -5,6 +5,8 @@ import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SelectableChannel;
 import java.nio.channels.WritableByteChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,8 @@ import java.util.List;
 /** Runs of bytes in one segment or in several that follow each other; their files stay open until it is closed. */
 final class FileSlice implements LogSlice {
     private static final int PROBE = 64 << 10;
+
+    private static final int COPY = 64 << 10;
 
     private record Part(Segment segment, long from, int size) {}
 
@@ -49,7 +53,9 @@ final class FileSlice implements LogSlice {
             long within = position + sent - skipped;
             if (within < part.size() && sent < count) {
                 long wanted = Math.min(count - sent, part.size() - within);
-                long taken = transfer(part, within, wanted, target);
+                long taken = isOfSystem(target)
+                        ? transfer(part, within, wanted, target)
+                        : copy(part, within, wanted, target);
                 sent += taken;
                 if (taken < wanted) {
                     break;
@@ -85,6 +91,35 @@ final class FileSlice implements LogSlice {
         segment.read(ByteBuffer.allocate((int) Math.min(count, PROBE)), from);
     }
 
+    /** Whether the system can move bytes from a file to it. */
+    private static boolean isOfSystem(WritableByteChannel target) {
+        return target instanceof SelectableChannel || target instanceof FileChannel;
+    }
+
+    /** To other channels, such as one that encrypts, the JDK would copy 8 KiB at a time. */
+    private long copy(Part part, long within, long count, WritableByteChannel target) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(count, COPY));
+        long sent = 0;
+        while (sent < count) {
+            int length = (int) Math.min(count - sent, COPY);
+            read(part, within + sent, buffer.slice(0, length));
+            int taken = target.write(buffer.slice(0, length));
+            sent += taken;
+            if (taken < length) {
+                break;
+            }
+        }
+        return sent;
+    }
+
+    private void read(Part part, long within, ByteBuffer into) throws IOException {
+        try {
+            part.segment().read(into, part.from() + within);
+        } catch (Segment.GoneException e) {
+            throw missing(part.segment(), e);
+        }
+    }
+
     @Override
     public ByteBuffer toBuffer() {
         checkOpen();
@@ -92,9 +127,7 @@ final class FileSlice implements LogSlice {
         int position = 0;
         for (Part part : parts) {
             try {
-                part.segment().read(bytes.slice(position, part.size()), part.from());
-            } catch (Segment.GoneException e) {
-                throw missing(part.segment(), e);
+                read(part, 0, bytes.slice(position, part.size()));
             } catch (IOException e) {
                 throw new StorageException("cannot read " + part.segment().path(), e);
             }

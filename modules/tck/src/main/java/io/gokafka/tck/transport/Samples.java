@@ -59,6 +59,7 @@ final class Samples {
         samples.addAll(UpkeepSamples.all());
         samples.addAll(KafkaGroupSamples.all());
         samples.addAll(TransactionSamples.all());
+        samples.addAll(SecuritySamples.all());
         return samples;
     }
 

@@ -71,6 +71,11 @@ public abstract class TransportContract {
         return Set.of(Request.class.getPermittedSubclasses());
     }
 
+    /** Requests of every kind, for tests of what is to hold for all of them. */
+    public static List<Request<?>> sampleRequests() {
+        return Samples.all().stream().<Request<?>>map(Samples.Sample::request).toList();
+    }
+
     @BeforeEach
     final void open() {
         world = new TransportWorld(this, broker);

@@ -31,4 +31,9 @@ public final class GrpcTransportProvider implements TransportProvider {
     public Transport start(TransportContext context) {
         return GrpcTransport.start(context, ServerSettings.of(context.settings()));
     }
+
+    @Override
+    public boolean supportsSecurity() {
+        return true;
+    }
 }

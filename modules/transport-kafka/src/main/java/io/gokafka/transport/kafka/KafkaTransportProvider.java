@@ -24,6 +24,12 @@ public final class KafkaTransportProvider implements TransportProvider {
     public Transport start(TransportContext context) {
         ServerSettings settings = ServerSettings.of(context.settings());
         int maxRequestBytes = Math.max(settings.maxRequestBytes(), context.maxRequestBytes());
-        return KafkaTransport.start(settings, ServedApis.of(context, settings), maxRequestBytes, context.requests());
+        return KafkaTransport.start(
+                settings, ServedApis.of(context, settings), maxRequestBytes, context.requests(), context.security());
+    }
+
+    @Override
+    public boolean supportsSecurity() {
+        return true;
     }
 }

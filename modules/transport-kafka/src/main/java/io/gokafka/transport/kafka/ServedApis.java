@@ -8,6 +8,7 @@ import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.cluster.ClusterApis;
 import io.gokafka.transport.kafka.group.GroupApis;
 import io.gokafka.transport.kafka.log.LogApis;
+import io.gokafka.transport.kafka.security.SecurityApis;
 import io.gokafka.transport.kafka.server.KafkaApis;
 import io.gokafka.transport.kafka.server.ServerSettings;
 import io.gokafka.transport.kafka.transaction.TransactionApis;
@@ -26,6 +27,7 @@ final class ServedApis {
         all.addAll(ClusterApis.all(requests, topics));
         all.addAll(GroupApis.all(requests, topics));
         all.addAll(TransactionApis.all(requests));
+        all.addAll(SecurityApis.all(requests));
         all.addAll(AbsentApis.all());
         return KafkaApis.of(all, requests);
     }

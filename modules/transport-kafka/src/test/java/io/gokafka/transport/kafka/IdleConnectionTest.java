@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.tck.transport.ScriptedBroker;
 import io.gokafka.transport.kafka.api.Api;
@@ -55,7 +56,11 @@ class IdleConnectionTest {
         Forgetful api = new Forgetful(isLongPoll, new CompletableFuture<>());
         Settings settings = new Settings(Map.of("kafka-addr", "127.0.0.1:0"));
         try (Transport transport = KafkaTransport.start(
-                        ServerSettings.of(settings), KafkaApis.of(List.of(api)), 1 << 20, new ScriptedBroker());
+                        ServerSettings.of(settings),
+                        KafkaApis.of(List.of(api)),
+                        1 << 20,
+                        new ScriptedBroker(),
+                        Security.OFF);
                 RawClient client = new RawClient(transport.boundAddress())) {
             client.send(RawClient.frame((short) 4, 1, new HeartbeatRequestData()));
             HeartbeatResponseData received =

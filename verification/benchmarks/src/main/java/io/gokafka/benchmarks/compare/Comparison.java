@@ -2,12 +2,14 @@ package io.gokafka.benchmarks.compare;
 
 import io.gokafka.benchmarks.peer.Directories;
 import io.gokafka.benchmarks.peer.Peer;
+import io.gokafka.benchmarks.peer.TlsFolder;
 import io.gokafka.benchmarks.report.Figures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
@@ -71,8 +73,10 @@ final class Comparison {
             return;
         }
         Path directory = Files.createTempDirectory(options.directory, "gokafka-compare");
-        try (Peer peer = contender.start(image, jars, directory);
-                Round turn = new Round(contender.title(), peer, new Tools(jars), figures, options.scale)) {
+        Optional<TlsFolder> tls =
+                options.tls ? Optional.of(TlsFolder.make(image, directory.resolve("secure"))) : Optional.empty();
+        try (Peer peer = contender.start(image, jars, directory, tls);
+                Round turn = new Round(contender.title(), peer, new Tools(jars, tls), figures, options.scale)) {
             boolean warm = false;
             for (Case next : cases) {
                 String what =

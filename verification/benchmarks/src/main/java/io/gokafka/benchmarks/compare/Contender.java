@@ -1,6 +1,7 @@
 package io.gokafka.benchmarks.compare;
 
 import io.gokafka.benchmarks.peer.Peer;
+import io.gokafka.benchmarks.peer.TlsFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -50,11 +51,12 @@ enum Contender {
     }
 
     /** Starts three brokers in an empty directory. */
-    Peer start(Path image, Path jars, Path directory) throws IOException, InterruptedException {
+    Peer start(Path image, Path jars, Path directory, Optional<TlsFolder> tls)
+            throws IOException, InterruptedException {
         return switch (this) {
-            case KAFKA -> Peer.kafka(jars, directory, BROKERS, Map.of());
-            case KAFKA_SYNCED -> Peer.kafka(jars, directory, BROKERS, Map.of("log.flush.interval.messages", "1"));
-            case GOKAFKA -> Peer.gokafka(image, directory, BROKERS, Map.of());
+            case KAFKA -> Peer.kafka(jars, directory, BROKERS, Map.of(), tls);
+            case KAFKA_SYNCED -> Peer.kafka(jars, directory, BROKERS, Map.of("log.flush.interval.messages", "1"), tls);
+            case GOKAFKA -> Peer.gokafka(image, directory, BROKERS, Map.of(), tls);
         };
     }
 }

@@ -52,6 +52,11 @@ final class Options implements Command.Options {
                     "a folder, into which comparison.md and its pictures are written; without it, the tables are printed")
     Path out = Path.of("");
 
+    @Parameter(
+            names = "--tls",
+            description = "with mutual TLS for clients and between brokers; only the cases that Kafka's tools measure")
+    boolean tls;
+
     @Parameter(names = "--list", description = "prints the titles of the cases, and ends")
     boolean list;
 
@@ -77,6 +82,7 @@ final class Options implements Command.Options {
         require(rounds() >= 1 && rounds() <= 100, "--rounds must be 1 to 100, not " + rounds());
         require(pairs >= 1 && pairs <= 100, "--pairs must be 1 to 100, not " + pairs);
         if (against != null) {
+            require(!tls, "--tls is for the comparison with Kafka");
             requireImage("--against", against);
             requireImage("--image", image);
             require(
@@ -110,6 +116,7 @@ final class Options implements Command.Options {
         Pattern wanted = Pattern.compile(only.isEmpty() && against != null ? VERSIONS_DIFFER : only);
         return Cases.all().stream()
                 .filter(c -> wanted.matcher(c.title()).find())
+                .filter(c -> !tls || !(c instanceof LifeCase || c instanceof CommitLatencyCase))
                 .toList();
     }
 

@@ -35,7 +35,7 @@ final class Round implements AutoCloseable {
         this.tools = tools;
         this.figures = figures;
         this.scale = scale;
-        this.admin = Admin.create(Map.of("bootstrap.servers", peer.bootstrap()));
+        this.admin = Admin.create(peer.client());
     }
 
     /** Does what a case does; its figures count for nothing. */

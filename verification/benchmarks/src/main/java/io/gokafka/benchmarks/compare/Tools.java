@@ -1,5 +1,6 @@
 package io.gokafka.benchmarks.compare;
 
+import io.gokafka.benchmarks.peer.TlsFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -7,14 +8,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Apache Kafka's own tools, each run a process of its own, and what they print of what they have measured. */
 final class Tools {
     private final Path jars;
+    private final Optional<TlsFolder> tls;
 
-    Tools(Path jars) {
+    Tools(Path jars, Optional<TlsFolder> tls) {
+        this.tls = tls;
         this.jars = jars;
     }
 
@@ -145,6 +149,8 @@ final class Tools {
                 "-cp",
                 jars + "/*",
                 main));
+        tls.ifPresent(folder ->
+                command.addAll(List.of("--command-config", folder.clientFile().toString())));
         command.addAll(arguments);
         Process tool = new ProcessBuilder(command).redirectErrorStream(true).start();
         tool.getOutputStream().close();

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
@@ -40,8 +41,10 @@ final class Versions {
             Path directory = Files.createTempDirectory(options.directory, "gokafka-compare");
             try (Peer earlier = start(options.against().orElseThrow(), directory.resolve(EARLIER));
                     Peer present = start(options.image, directory.resolve(PRESENT));
-                    Round before = new Round(EARLIER, earlier, new Tools(tools), figures, options.scale);
-                    Round now = new Round(PRESENT, present, new Tools(tools), figures, options.scale)) {
+                    Round before =
+                            new Round(EARLIER, earlier, new Tools(tools, Optional.empty()), figures, options.scale);
+                    Round now =
+                            new Round(PRESENT, present, new Tools(tools, Optional.empty()), figures, options.scale)) {
                 for (Case next : options.cases()) {
                     measure("round " + round + " of " + options.rounds() + ": " + next.title(), next, before, now);
                 }
@@ -53,7 +56,7 @@ final class Versions {
     }
 
     private static Peer start(Path image, Path directory) throws IOException, InterruptedException {
-        return Peer.gokafka(image, Files.createDirectory(directory), BROKERS, Map.of());
+        return Peer.gokafka(image, Files.createDirectory(directory), BROKERS, Map.of(), Optional.empty());
     }
 
     private void measure(String what, Case next, Round before, Round now) throws InterruptedException {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.logging.Level;
@@ -45,8 +46,9 @@ public final class Main {
         Path ownFiles = Files.createTempDirectory("gokafka-kept");
         Path image = Path.of(System.getProperty("gokafka.image"));
         Path jars = Path.of(System.getProperty("gokafka.kafka"));
-        try (Peer kafka = Peer.kafka(jars, kafkaFiles, 1, KAFKA_SETTINGS);
-                Peer own = Peer.gokafka(image, ownFiles, 1, Map.of("retention-check-interval", "500ms"))) {
+        try (Peer kafka = Peer.kafka(jars, kafkaFiles, 1, KAFKA_SETTINGS, Optional.empty());
+                Peer own = Peer.gokafka(
+                        image, ownFiles, 1, Map.of("retention-check-interval", "500ms"), Optional.empty())) {
             for (Scenario scenario : scenarios) {
                 Kept.write(kafka, scenario);
                 Kept.write(own, scenario);

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.logging.LogManager;
 
@@ -73,7 +74,7 @@ public final class Main implements Command.Options {
             System.err.println("partitions: round " + round + " of " + rounds);
             figures.nextRound();
             Path data = Files.createTempDirectory(directory, "gokafka-partitions");
-            try (Peer peer = Peer.gokafka(image, data, brokers, Map.of())) {
+            try (Peer peer = Peer.gokafka(image, data, brokers, Map.of(), Optional.empty())) {
                 new Trial(peer, partitions, (what, value) -> figures.add(what, CONTENDER, value)).run(idleSeconds);
             } catch (ExecutionException e) {
                 throw new IOException("a request has failed: " + e.getCause(), e);

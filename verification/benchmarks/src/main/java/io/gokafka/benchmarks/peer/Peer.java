@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -44,8 +46,10 @@ public final class Peer implements AutoCloseable {
     private final String name;
     private final List<Node> nodes;
     private final Launch launch;
+    private final Optional<TlsFolder> tls;
 
-    private Peer(String name, List<Node> nodes, Launch launch) {
+    private Peer(String name, List<Node> nodes, Launch launch, Optional<TlsFolder> tls) {
+        this.tls = tls;
         this.name = name;
         this.nodes = List.copyOf(nodes);
         this.launch = launch;
@@ -79,10 +83,12 @@ public final class Peer implements AutoCloseable {
      * @param brokers how many
      * @param settings over the defaults
      */
-    public static Peer gokafka(Path image, Path directory, int brokers, Map<String, String> settings)
+    public static Peer gokafka(
+            Path image, Path directory, int brokers, Map<String, String> settings, Optional<TlsFolder> tls)
             throws IOException, InterruptedException {
         List<Node> nodes = nodes(directory, brokers);
-        return started(new Peer("gokafka", nodes, GokafkaLaunch.of(image, nodes, settings)));
+        return started(new Peer(
+                "gokafka", nodes, GokafkaLaunch.of(image, nodes, with(settings, tls.map(TlsFolder::gokafka))), tls));
     }
 
     /**
@@ -93,10 +99,24 @@ public final class Peer implements AutoCloseable {
      * @param brokers how many
      * @param settings over the defaults
      */
-    public static Peer kafka(Path jars, Path directory, int brokers, Map<String, String> settings)
+    public static Peer kafka(
+            Path jars, Path directory, int brokers, Map<String, String> settings, Optional<TlsFolder> tls)
             throws IOException, InterruptedException {
         List<Node> nodes = nodes(directory, brokers);
-        return started(new Peer("Apache Kafka", nodes, KafkaLaunch.of(jars, nodes, settings)));
+        return started(new Peer(
+                "Apache Kafka", nodes, KafkaLaunch.of(jars, nodes, with(settings, tls.map(TlsFolder::kafka))), tls));
+    }
+
+    private static Map<String, String> with(Map<String, String> settings, Optional<Map<String, String>> more) {
+        Map<String, String> all = new HashMap<>(settings);
+        more.ifPresent(all::putAll);
+        return all;
+    }
+
+    /** What a client needs to connect, in a map that may be added to. */
+    public Map<String, Object> client() {
+        return new HashMap<>(
+                with(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap()), tls.map(TlsFolder::client)));
     }
 
     private static List<Node> nodes(Path directory, int count) throws IOException {
@@ -157,10 +177,10 @@ public final class Peer implements AutoCloseable {
      */
     public void awaitBrokers(int count) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
-        try (Admin admin = Admin.create(Map.of(
-                AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap(),
-                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 2_000,
-                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 1_000))) {
+        Map<String, Object> impatient = client();
+        impatient.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 2_000);
+        impatient.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 1_000);
+        try (Admin admin = Admin.create(impatient)) {
             while (!isComplete(admin, count)) {
                 for (Node node : nodes.subList(0, count)) {
                     if (!node.isAlive()) {

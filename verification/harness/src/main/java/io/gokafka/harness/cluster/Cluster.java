@@ -1,6 +1,5 @@
 package io.gokafka.harness.cluster;
 
-import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.harness.Await;
 import io.gokafka.harness.net.Network;
@@ -93,7 +92,7 @@ public final class Cluster implements AutoCloseable {
 
     /** A client of all brokers, with its defaults, once each of them votes on the metadata: topics get all their replicas then. */
     public GokafkaClient connectToAll() {
-        GokafkaClient client = GokafkaClient.connect(ClientConfig.of(String.join(",", grpc())));
+        GokafkaClient client = GokafkaClient.connect(Credentials.config(String.join(",", grpc())));
         try {
             Await.until(
                     "all brokers vote on the metadata",

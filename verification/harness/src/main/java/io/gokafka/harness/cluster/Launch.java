@@ -42,6 +42,7 @@ final class Launch {
         set(command, "grpc-advertised-addr=" + place.grpc().advertised());
         set(command, "kafka-advertised-addr=" + place.kafka().advertised());
         set(command, "raft-advertised-addr=" + place.raft().advertised());
+        command.addAll(Credentials.brokerFlags());
         layout.settings().forEach(s -> set(command, s));
         disk.settings().forEach(s -> set(command, s));
         if (!members.isEmpty()) {

@@ -1,7 +1,6 @@
 package io.gokafka.harness.cluster;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.transport.ClientTransportProvider;
@@ -21,7 +20,7 @@ public final class Views implements AutoCloseable {
 
     /** Asks under a client's name. */
     public Views(String name) {
-        connections = new Connections(provider.open(Settings.defaults()), name);
+        connections = new Connections(Credentials.open(provider), name);
     }
 
     /** The transport that brokers are asked by: their endpoints have its name. */

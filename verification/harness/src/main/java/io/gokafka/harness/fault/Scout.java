@@ -4,11 +4,11 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.harness.Await;
 import io.gokafka.harness.cluster.Cluster;
+import io.gokafka.harness.cluster.Credentials;
 import io.gokafka.harness.cluster.Node;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class Scout implements AutoCloseable {
 
     public Scout(Cluster cluster) {
         this.cluster = cluster;
-        client = GokafkaClient.connect(ClientConfig.of(String.join(",", cluster.grpc()))
+        client = GokafkaClient.connect(Credentials.config(String.join(",", cluster.grpc()))
                 .withClientId("scout")
                 .withRequestTimeout(Duration.ofMillis(500))
                 .withOperationTimeout(PATIENCE));

@@ -14,6 +14,7 @@ import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.cluster.Outcomes;
+import io.gokafka.harness.cluster.Credentials;
 import java.time.Duration;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +74,7 @@ final class GrpcLink implements AutoCloseable {
 
         @Override
         public ClientTransport open(Settings settings) {
-            ClientTransport opened = real.open(settings);
+            ClientTransport opened = Credentials.open(real);
             transport = opened;
             return new Cuttable(opened);
         }

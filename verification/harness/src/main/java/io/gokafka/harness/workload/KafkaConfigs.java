@@ -1,5 +1,6 @@
 package io.gokafka.harness.workload;
 
+import io.gokafka.harness.cluster.Credentials;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ final class KafkaConfigs {
 
     /** Of every client; to be added to. */
     static Map<String, Object> client(String bootstrap, String name, ClientTimes times) {
-        Map<String, Object> config = new HashMap<>();
+        Map<String, Object> config = new HashMap<>(Credentials.kafka());
         config.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
         config.put(CommonClientConfigs.CLIENT_ID_CONFIG, name);
         config.put(

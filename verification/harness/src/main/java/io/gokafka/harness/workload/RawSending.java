@@ -1,7 +1,6 @@
 package io.gokafka.harness.workload;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.config.Settings;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.Acks;
@@ -15,6 +14,7 @@ import io.gokafka.client.cluster.Cluster;
 import io.gokafka.client.cluster.Connections;
 import io.gokafka.client.cluster.Leader;
 import io.gokafka.client.cluster.Outcomes;
+import io.gokafka.harness.cluster.Credentials;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -46,7 +46,7 @@ final class RawSending implements Sending {
                 .withOperationTimeout(times.operation());
         timeout = times.request();
         random = new Random(name.hashCode());
-        connections = new Connections(provider.open(Settings.defaults()), name);
+        connections = new Connections(Credentials.open(provider), name);
         Backoff backoff = new Backoff(config.minBackoff(), config.maxBackoff(), random);
         cluster = new Cluster(connections, config, provider.name(), backoff);
     }

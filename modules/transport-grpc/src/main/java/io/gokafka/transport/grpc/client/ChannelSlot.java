@@ -64,9 +64,10 @@ final class ChannelSlot {
     }
 
     private ManagedChannel open() {
-        return NettyChannelBuilder.forAddress(address.host(), address.port())
-                .usePlaintext()
-                .disableRetry() // policy: the caller's
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.port());
+        settings.security()
+                .ifPresentOrElse(security -> SecureChannels.secure(builder, security), builder::usePlaintext);
+        return builder.disableRetry() // policy: the caller's
                 .proxyDetector(_ -> null) // brokers are told apart by address: a web proxy must not come between
                 .eventLoopGroup(threads.sockets())
                 .channelType(NioSocketChannel.class)

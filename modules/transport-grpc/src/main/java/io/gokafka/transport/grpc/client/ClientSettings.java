@@ -2,8 +2,10 @@ package io.gokafka.transport.grpc.client;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.ClientSecurity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The settings of the client's end.
@@ -12,9 +14,14 @@ import java.util.List;
  * @param requestTimeout for an answer, beside the time that a request itself allows the broker
  * @param maxResponseBytes largest answer that is read into memory
  * @param maxInFlightBytes what may be sent to one broker and not be answered
+ * @param security TLS and the login; empty for plain connections
  */
 public record ClientSettings(
-        Duration connectTimeout, Duration requestTimeout, int maxResponseBytes, int maxInFlightBytes) {
+        Duration connectTimeout,
+        Duration requestTimeout,
+        int maxResponseBytes,
+        int maxInFlightBytes,
+        Optional<ClientSecurity> security) {
 
     private static final ConfigKey<Duration> CONNECT_TIMEOUT = ConfigKey.duration(
             "grpc-client-connect-timeout",
@@ -49,11 +56,12 @@ public record ClientSettings(
             List.of(CONNECT_TIMEOUT, REQUEST_TIMEOUT, MAX_RESPONSE, MAX_IN_FLIGHT);
 
     /** Reads them. */
-    public static ClientSettings of(Settings settings) {
+    public static ClientSettings of(Settings settings, Optional<ClientSecurity> security) {
         return new ClientSettings(
                 settings.get(CONNECT_TIMEOUT),
                 settings.get(REQUEST_TIMEOUT),
                 settings.get(MAX_RESPONSE).intValue(),
-                settings.get(MAX_IN_FLIGHT).intValue());
+                settings.get(MAX_IN_FLIGHT).intValue(),
+                security);
     }
 }

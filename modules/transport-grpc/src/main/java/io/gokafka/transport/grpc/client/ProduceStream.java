@@ -177,7 +177,7 @@ final class ProduceStream extends ClientCall.Listener<ProduceStreamResponse> {
 
     /** What was never sent was not done, whatever the reason. */
     private static Failure unreachable(Failure failure) {
-        return failure.code() == ErrorCode.UNSUPPORTED
+        return failure.code() == ErrorCode.UNSUPPORTED || failure.code() == ErrorCode.UNAUTHENTICATED
                 ? failure
                 : Failure.of(ErrorCode.UNAVAILABLE, failure.message() + "; the request was not sent");
     }

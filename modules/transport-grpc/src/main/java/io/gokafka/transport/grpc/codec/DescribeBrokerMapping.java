@@ -44,6 +44,7 @@ final class DescribeBrokerMapping
                 .setReplicas(answer.replicas())
                 .setLeaders(answer.leaders())
                 .setLogBytes(answer.logBytes())
+                .addAllOpenPorts(answer.openPorts())
                 .addAllFeatures(answer.features().stream()
                         .map(DescribeBrokerMapping::write)
                         .toList())
@@ -62,7 +63,8 @@ final class DescribeBrokerMapping
                 message.getLogBytes(),
                 message.getFeaturesList().stream()
                         .map(DescribeBrokerMapping::read)
-                        .toList());
+                        .toList(),
+                message.getOpenPortsList());
     }
 
     private static io.gokafka.transport.grpc.proto.Feature write(Feature feature) {

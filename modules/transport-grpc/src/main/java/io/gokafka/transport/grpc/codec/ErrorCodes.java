@@ -39,7 +39,7 @@ public final class ErrorCodes {
                     INVALID_TRANSACTION_TIMEOUT,
                     UNSUPPORTED_ASSIGNOR,
                     INVALID_REGULAR_EXPRESSION -> Status.Code.INVALID_ARGUMENT;
-            case TOPIC_EXISTS, BROKER_ID_TAKEN -> Status.Code.ALREADY_EXISTS;
+            case TOPIC_EXISTS, USER_EXISTS, BROKER_ID_TAKEN -> Status.Code.ALREADY_EXISTS;
             case UNKNOWN_TOPIC,
                     UNKNOWN_PARTITION,
                     UNKNOWN_MEMBER,
@@ -47,8 +47,11 @@ public final class ErrorCodes {
                     UNKNOWN_BROKER,
                     UNKNOWN_TOPIC_ID,
                     UNKNOWN_PRODUCER,
+                    UNKNOWN_USER,
                     UNKNOWN_TRANSACTIONAL_ID -> Status.Code.NOT_FOUND;
-            case INTERNAL_TOPIC -> Status.Code.PERMISSION_DENIED;
+            case UNAUTHENTICATED, SESSION_ENDED -> Status.Code.UNAUTHENTICATED;
+            case INTERNAL_TOPIC, TOPIC_DENIED, GROUP_DENIED, TRANSACTIONAL_ID_DENIED, CLUSTER_DENIED ->
+                Status.Code.PERMISSION_DENIED;
             case NOT_LEADER,
                     NOT_COORDINATOR,
                     GROUP_NOT_EMPTY,
@@ -62,6 +65,7 @@ public final class ErrorCodes {
                     INCONSISTENT_GROUP_PROTOCOL,
                     UNRELEASED_INSTANCE_ID,
                     GROUP_FULL,
+                    SECURITY_DISABLED,
                     GROUP_SUBSCRIBED_TO_TOPIC,
                     INVALID_TRANSACTION_STATE -> Status.Code.FAILED_PRECONDITION;
             case OFFSET_OUT_OF_RANGE -> Status.Code.OUT_OF_RANGE;

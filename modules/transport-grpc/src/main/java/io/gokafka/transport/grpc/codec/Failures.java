@@ -18,6 +18,9 @@ public final class Failures {
     /** Trailers are limited to 8 KiB by most peers, and the text stands in them twice. */
     private static final int MAX_MESSAGE = 1024;
 
+    /** What a secured broker tells a plain client as it closes the connection. The command line knows it by its words. */
+    public static final String NEEDS_TLS = "this port needs TLS and a login";
+
     private Failures() {}
 
     /** As part of an answer. */
@@ -71,6 +74,10 @@ public final class Failures {
 
     /** The failure that a status without a detail comes closest to. */
     public static Failure guess(Status status, String who) {
+        Optional<String> tls = OtherProtocols.tlsProblem(status, who);
+        if (tls.isPresent()) {
+            return Failure.of(ErrorCode.UNAUTHENTICATED, tls.get());
+        }
         Optional<String> stranger = OtherProtocols.recognise(status, who);
         if (stranger.isPresent()) {
             return Failure.of(ErrorCode.UNSUPPORTED, stranger.get());

@@ -19,6 +19,10 @@ public final class Headers {
     private static final Metadata.Key<String> MAX_REQUEST_BYTES =
             Metadata.Key.of("gokafka-max-request-bytes", Metadata.ASCII_STRING_MARSHALLER);
 
+    /** A login: {@code Basic} or {@code Bearer}. */
+    public static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
     private Headers() {}
 
     /** Request headers that say who asks. */

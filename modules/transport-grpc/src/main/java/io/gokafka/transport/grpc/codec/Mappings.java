@@ -60,7 +60,14 @@ public final class Mappings {
             new ReassignPartitionMapping(),
             new RemoveBrokerMapping(),
             new ReportLeadersMapping(),
-            new WriteMarkersMapping());
+            new WriteMarkersMapping(),
+            AclMappings.ALTER,
+            AclMappings.DESCRIBE,
+            AclMappings.CHECK,
+            UserMappings.ALTER,
+            UserMappings.DESCRIBE,
+            QuotaMappings.ALTER,
+            QuotaMappings.DESCRIBE);
 
     private static final Map<Class<?>, Mapping<?, ?, ?, ?>> BY_TYPE =
             ALL.stream().collect(Collectors.toMap(Mapping::type, Function.identity()));

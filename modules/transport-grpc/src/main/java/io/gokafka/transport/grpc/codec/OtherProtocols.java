@@ -34,6 +34,22 @@ final class OtherProtocols {
                 + " use the address that the broker's grpc-addr names, by default port 9092");
     }
 
+    /** What to tell the user when one side has refused the other's certificate, or only one speaks TLS. */
+    static Optional<String> tlsProblem(Status status, String who) {
+        String all = texts(status);
+        if (all.contains(Failures.NEEDS_TLS)) {
+            return Optional.of(who + ": " + Failures.NEEDS_TLS);
+        }
+        if (all.contains("not an SSL/TLS record")) {
+            return Optional.of(who + " does not speak TLS: it has security=off, or this is not its grpc-addr");
+        }
+        return all.lines()
+                .filter(line -> line.matches(".*\\(\\w*(certificate|unknown_ca|handshake_failure)\\w*\\).*"))
+                .reduce((_, inner) -> inner)
+                .map(line -> "the TLS handshake with " + who + " has failed: "
+                        + line.replaceAll("(\\w+\\.)+\\w+Exception: ", ""));
+    }
+
     private static String texts(Status status) {
         StringBuilder texts = new StringBuilder(String.valueOf(status.getDescription()));
         @Nullable Throwable cause = status.getCause();

@@ -7,6 +7,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.transport.grpc.proto.Broker;
 import io.gokafka.transport.grpc.proto.TopicPartitions;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,5 +108,14 @@ final class Values {
     /** Whole milliseconds, rounded up: a short wait must not become none. */
     static long millis(Duration span) {
         return span.plusNanos(999_999).toMillis();
+    }
+
+    /** The constant of a name, in upper or lower case. */
+    static <E extends Enum<E>> E constant(Class<E> type, String name) {
+        return Arrays.stream(type.getEnumConstants())
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + name + "' is none of " + Arrays.toString(type.getEnumConstants())));
     }
 }

@@ -1,9 +1,12 @@
 package io.gokafka.transport.grpc.server;
 
+import io.gokafka.api.security.AddressLimit;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -15,13 +18,15 @@ final class BoundedAcceptor extends NioServerSocketChannel {
     private static final int PAUSE_MILLIS = 100;
 
     private final int limit;
+    private final AddressLimit byAddress;
     private final Supplier<ProtocolSwitch> first;
     private final AtomicInteger open = new AtomicInteger();
     private boolean full; // says so once each time; only the accepting thread looks at it
     private boolean failed; // the same
 
     /** An acceptor that puts a handler into each connection before any other. */
-    BoundedAcceptor(int limit, Supplier<ProtocolSwitch> first) {
+    BoundedAcceptor(int limit, AddressLimit byAddress, Supplier<ProtocolSwitch> first) {
+        this.byAddress = byAddress;
         this.limit = limit;
         this.first = first;
     }
@@ -32,10 +37,17 @@ final class BoundedAcceptor extends NioServerSocketChannel {
         int result = accept(accepted);
         for (int i = accepted.size() - 1; i >= before; i--) {
             Channel connection = (Channel) accepted.get(i);
-            if (open.get() < limit) {
+            Optional<Runnable> counted =
+                    open.get() < limit && connection.remoteAddress() instanceof InetSocketAddress from
+                            ? byAddress.admit(from.getAddress())
+                            : Optional.empty();
+            if (counted.isPresent()) {
                 open.incrementAndGet();
                 full = false;
-                connection.closeFuture().addListener(_ -> open.decrementAndGet());
+                connection.closeFuture().addListener(_ -> {
+                    open.decrementAndGet();
+                    counted.get().run();
+                });
                 connection.pipeline().addLast(first.get());
             } else {
                 accepted.remove(i);
@@ -70,7 +82,7 @@ final class BoundedAcceptor extends NioServerSocketChannel {
 
     private void refuse(Channel connection) {
         connection.unsafe().closeForcibly();
-        if (!full) {
+        if (!full && open.get() >= limit) {
             full = true;
             LOG.log(
                     System.Logger.Level.WARNING,

@@ -1,7 +1,13 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.security.Session;
+import io.gokafka.transport.grpc.codec.Failures;
 import io.gokafka.transport.grpc.codec.Headers;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -12,12 +18,19 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Notes who calls, from the headers and the connection, where handlers find it. */
+/** Logs the caller in, before any message of its call is read, and notes it where handlers find it. */
 final class Callers implements ServerInterceptor {
     private static final Context.Key<RequestContext> CALLER =
             Context.keyWithDefault("gokafka-caller", RequestContext.LOCAL);
+
+    private final Security security;
+
+    Callers(Security security) {
+        this.security = security;
+    }
 
     /** Who makes the call that is being handled by this thread. */
     static RequestContext current() {
@@ -28,14 +41,36 @@ final class Callers implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         @Nullable SocketAddress remote = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        RequestContext caller = new RequestContext(Headers.clientId(headers), text(remote));
+        RequestContext caller;
+        try {
+            Session session = session(
+                    call.getAttributes().get(Handshakes.LOGIN), headers.get(Headers.AUTHORIZATION), text(remote));
+            caller = new RequestContext(Headers.clientId(headers), text(remote)).with(session);
+        } catch (RequestException | InterruptedException e) {
+            Failure failure = Answers.failure(e);
+            call.close(Failures.status(failure), Failures.trailers(failure));
+            return new ServerCall.Listener<>() {};
+        }
         Context context = AnswerPace.in(Context.current().withValue(CALLER, caller), call.getAttributes());
         return Contexts.interceptCall(context, call, headers, next);
     }
 
-    private static String text(@Nullable SocketAddress address) {
+    /** A password that came without TLS is not looked at. */
+    private Session session(@Nullable ConnectionLogin login, @Nullable String authorization, String remote)
+            throws InterruptedException {
+        Optional<Session> session = login == null ? Optional.empty() : login.of(authorization);
+        if (session.isEmpty() && security.isRequired()) {
+            security.refused(remote, "it called grpc-addr without a login");
+            throw new RequestException(
+                    ErrorCode.UNAUTHENTICATED,
+                    "this broker needs a login: a password, a token or a client certificate");
+        }
+        return session.orElse(Session.ANONYMOUS);
+    }
+
+    static String text(@Nullable SocketAddress address) {
         if (address instanceof InetSocketAddress inet) {
-            return new HostPort(inet.getHostString(), inet.getPort()).toString();
+            return new HostPort(inet.getAddress().getHostAddress(), inet.getPort()).toString();
         }
         return String.valueOf(address);
     }

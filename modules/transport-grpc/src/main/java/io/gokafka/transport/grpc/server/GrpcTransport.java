@@ -2,10 +2,12 @@ package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.grpc.Server;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A running listener of the native API. */
@@ -20,8 +22,11 @@ public final class GrpcTransport implements Transport {
     private final Drain drain;
     private final ServerSettings settings;
     private final HostPort bound;
+    private final boolean needsTls;
 
-    private GrpcTransport(Server server, ServerThreads threads, Drain drain, ServerSettings settings) {
+    private GrpcTransport(
+            Server server, ServerThreads threads, Drain drain, ServerSettings settings, boolean needsTls) {
+        this.needsTls = needsTls;
         this.server = server;
         this.threads = threads;
         this.drain = drain;
@@ -36,12 +41,14 @@ public final class GrpcTransport implements Transport {
         FileDescriptors.openClassesOf(GrpcTransport.class);
         Drain drain = new Drain();
         Limits limits = Limits.of(settings, context.maxRequestBytes());
-        LimitedRequests broker = new LimitedRequests(context.requests(), settings.maxFetchBytes());
+        LimitedRequests broker = new LimitedRequests(
+                new ThrottledRequests(context.requests(), context.security().quotas()), settings.maxFetchBytes());
         ServerThreads threads = ServerThreads.start();
         try {
             Services services = new Services(broker, limits, drain);
-            Server server = Listening.start(settings, context.settings(), limits, services, threads);
-            return new GrpcTransport(server, threads, drain, settings);
+            Server server = Listening.start(settings, context, limits, services, threads);
+            return new GrpcTransport(
+                    server, threads, drain, settings, context.security().isRequired());
         } catch (RuntimeException e) {
             threads.close();
             throw e;
@@ -64,6 +71,11 @@ public final class GrpcTransport implements Transport {
         return settings.advertised()
                 .map(address -> address.port() == 0 ? new HostPort(address.host(), bound.port()) : address)
                 .orElse(bound);
+    }
+
+    @Override
+    public List<HostPort> plainAddresses() {
+        return needsTls ? List.of() : List.of(bound);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.gokafka.transport.grpc.server;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.Security;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -30,6 +31,7 @@ final class KafkaListener {
     /** As the broker and its Kafka transport declare them. */
     private static final ConfigKey<List<String>> TRANSPORTS = ConfigKey.list("transports", "grpc,kafka", "");
 
+    private static final ConfigKey<String> SECURITY = ConfigKey.text("kafka-security", "PLAINTEXT", "");
     private static final ConfigKey<HostPort> ADDRESS = ConfigKey.address("kafka-addr", "127.0.0.1:29092", "");
 
     private final HostPort here;
@@ -50,10 +52,12 @@ final class KafkaListener {
      * @param here where gRPC listens
      * @param limit how many connections may be passed on at a time
      */
-    static KafkaListener of(Settings settings, HostPort here, int limit) {
+    static KafkaListener of(Settings settings, HostPort here, int limit, Security security) {
+        // A client that is passed on seems to come from this machine, which must not count where rules and logins do.
+        boolean isOpenToAll = !security.isRequired() && settings.get(SECURITY).equalsIgnoreCase("PLAINTEXT");
         HostPort address = settings.get(ADDRESS);
         boolean isKnown = settings.get(TRANSPORTS).contains("kafka") && address.port() != 0;
-        return new KafkaListener(here, isKnown ? Optional.of(address) : Optional.empty(), limit);
+        return new KafkaListener(here, isKnown && isOpenToAll ? Optional.of(address) : Optional.empty(), limit);
     }
 
     /**
@@ -68,7 +72,9 @@ final class KafkaListener {
             tell(
                     client,
                     "it is closed, as "
-                            + (kafka.isEmpty() ? "there is no kafka-addr" : limit + " are passed on already"));
+                            + (kafka.isEmpty()
+                                    ? "there is no kafka-addr without security"
+                                    : limit + " are passed on already"));
             return;
         }
         client.config().setAutoRead(false);

@@ -18,21 +18,7 @@ record LimitedRequests(Requests broker, int maxFetchBytes) implements Requests {
     @SuppressWarnings("unchecked") // a fetch is replaced by a fetch
     public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
         return request instanceof Fetch fetch
-                ? (CompletableFuture<R>) broker.submit(limited(fetch, maxFetchBytes), context)
+                ? (CompletableFuture<R>) broker.submit(fetch.atMost(maxFetchBytes), context)
                 : broker.submit(request, context);
-    }
-
-    /** The same fetch, but for no more bytes than this. */
-    static Fetch limited(Fetch fetch, int most) {
-        if (fetch.maxBytes() <= most) {
-            return fetch;
-        }
-        return new Fetch(
-                fetch.partitions(),
-                Math.min(fetch.minBytes(), most),
-                most,
-                fetch.maxWait(),
-                fetch.anyReplica(),
-                fetch.isolation());
     }
 }

@@ -3,7 +3,8 @@ package io.gokafka.transport.grpc.server;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.FileDescriptors;
-import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.transport.TransportContext;
 import io.gokafka.api.transport.TransportException;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
@@ -36,19 +37,29 @@ final class Listening {
     private Listening() {}
 
     static Server start(
-            ServerSettings settings, Settings all, Limits limits, Services services, ServerThreads threads) {
+            ServerSettings settings,
+            TransportContext context,
+            Limits limits,
+            Services services,
+            ServerThreads threads) {
         InetSocketAddress address = resolved(settings.address());
         int connections = FileDescriptors.connections("grpc-max-connections", settings.maxConnections(), 1);
-        KafkaListener kafka = KafkaListener.of(all, settings.address(), Math.max(1, connections / 2));
+        Security security = context.security();
+        Handshakes handshakes = new Handshakes(security);
+        KafkaListener kafka =
+                KafkaListener.of(context.settings(), settings.address(), Math.max(1, connections / 2), security);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(threads.accepting())
                 .workerEventLoopGroup(threads.reading())
-                .channelFactory(
-                        () -> new BoundedAcceptor(connections, () -> new ProtocolSwitch(kafka, HANDSHAKE_SECONDS)))
+                .channelFactory(() -> new BoundedAcceptor(
+                        connections,
+                        security.connections(),
+                        () -> new ProtocolSwitch(kafka, handshakes, HANDSHAKE_SECONDS)))
                 .withChildOption(ChannelOption.TCP_NODELAY, true)
                 .executor(threads.calls())
                 .addTransportFilter(new AnswerPace.Filter())
-                .intercept(new Callers())
+                .addTransportFilter(handshakes)
+                .intercept(new Callers(security))
                 .addServices(services.all());
         limit(builder, settings, limits);
         try {

@@ -1,5 +1,6 @@
 package io.gokafka.transport.grpc.server;
 
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestContext;
@@ -60,6 +61,9 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
 
     @Override
     public void onMessage(ProduceStreamRequest message) {
+        caller.session()
+                .ended()
+                .ifPresent(why -> endWith(Failure.of(ErrorCode.SESSION_ENDED, "the session has ended: " + why)));
         if (!accept()) {
             return; // the stream's end tells the client that nothing was done
         }
@@ -150,9 +154,13 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
         endIfIdle();
     }
 
-    private synchronized void stop() {
-        end = Failures.status(Drain.FAILURE);
-        trailers = Failures.trailers(Drain.FAILURE);
+    private void stop() {
+        endWith(Drain.FAILURE);
+    }
+
+    private synchronized void endWith(Failure why) {
+        end = Failures.status(why);
+        trailers = Failures.trailers(why);
         endIfIdle();
     }
 

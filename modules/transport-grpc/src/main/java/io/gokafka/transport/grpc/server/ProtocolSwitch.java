@@ -1,29 +1,41 @@
 package io.gokafka.transport.grpc.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gokafka.api.security.Tls;
+import io.gokafka.transport.grpc.codec.Failures;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells by the first byte of a connection who is to serve it, as this is the port that every user of Kafka types: a request of Kafka's
- * protocol begins with its size, of which the first byte is 0, and a connection of HTTP/2 with a "P".
+ * protocol begins with its size, of which the first byte is 0, and a connection of HTTP/2 with a "P". TLS has a first byte of its own.
  *
  * <p>gRPC greets as soon as it is given a connection, so until then what serves it is kept out of the pipeline. After the first byte nothing is left
  * of this handler.
  */
 final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
+    private static final int SETTINGS = 4;
+    private static final int GO_AWAY = 7;
+    private static final int INADEQUATE_SECURITY = 12;
+
     private final KafkaListener kafka;
+    private final Handshakes handshakes;
     private final int patienceSeconds;
     private @Nullable ChannelHandler grpc;
     private @Nullable Future<?> silence;
+    private boolean isRefused;
 
     /** To be put into the pipeline of a connection that is not registered yet, as its first handler. */
-    ProtocolSwitch(KafkaListener kafka, int patienceSeconds) {
+    ProtocolSwitch(KafkaListener kafka, Handshakes handshakes, int patienceSeconds) {
+        this.handshakes = handshakes;
         this.kafka = kafka;
         this.patienceSeconds = patienceSeconds;
     }
@@ -41,14 +53,41 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
             ReferenceCountUtil.release(message);
             return;
         }
-        if (bytes.getByte(bytes.readerIndex()) == 0) {
+        byte first = bytes.getByte(bytes.readerIndex());
+        if (isRefused) {
+            bytes.release();
+        } else if (first == Tls.FIRST_BYTE && handshakes.security().tls().isPresent()) {
+            handshakes.begin(context.channel(), Objects.requireNonNull(grpc));
+            pass(context, bytes);
+        } else if (first == 0) {
             end(context);
             kafka.serve(context.channel(), bytes);
-            return;
+        } else if (handshakes.security().isRequired()) {
+            bytes.release();
+            refuse(context);
+        } else {
+            context.pipeline().addLast(grpc);
+            pass(context, bytes);
         }
-        context.pipeline().addLast(grpc);
+    }
+
+    private void pass(ChannelHandlerContext context, ByteBuf bytes) {
         context.fireChannelRead(bytes);
         end(context);
+    }
+
+    /** Sends empty SETTINGS, and GOAWAY with the reason (RFC 9113). The client closes, or the time-out: a reset would lose the reason. */
+    private void refuse(ChannelHandlerContext context) {
+        isRefused = true;
+        byte[] reason = Failures.NEEDS_TLS.getBytes(UTF_8);
+        ByteBuf frames = context.alloc().buffer();
+        frames.writeMedium(0).writeByte(SETTINGS).writeByte(0).writeInt(0);
+        frames.writeMedium(2 * Integer.BYTES + reason.length)
+                .writeByte(GO_AWAY)
+                .writeByte(0)
+                .writeInt(0);
+        var _ = context.writeAndFlush(
+                frames.writeInt(0).writeInt(INADEQUATE_SECURITY).writeBytes(reason));
     }
 
     private static void giveUp(ChannelHandlerContext context) {

@@ -86,8 +86,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
     @SuppressWarnings("unchecked") // a fetch is replaced by a fetch
     private Request<R> limited(T request) {
         return request instanceof Fetch fetch
-                ? (Request<R>)
-                        LimitedRequests.limited(fetch, AnswerPace.current().limit(limits.answers()))
+                ? (Request<R>) fetch.atMost(AnswerPace.current().limit(limits.answers()))
                 : request;
     }
 

@@ -1,54 +1,45 @@
 package io.gokafka.transport.kafka.api;
 
-import java.util.stream.Stream;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.Right;
+import java.util.List;
+import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
 
-/** What a client may do, as a bit field: all that there is, as with a Kafka that has no authorizer. */
+/** What a client may do with a resource, as a bit field. */
 public final class AuthorizedOperations {
     /** Nobody asked. */
     public static final int NOT_ASKED = Integer.MIN_VALUE;
 
-    private static final int CLUSTER = bits(
-            AclOperation.CREATE,
-            AclOperation.CLUSTER_ACTION,
-            AclOperation.DESCRIBE_CONFIGS,
-            AclOperation.ALTER_CONFIGS,
-            AclOperation.IDEMPOTENT_WRITE,
-            AclOperation.ALTER,
-            AclOperation.DESCRIBE);
-
-    private static final int TOPIC = bits(
-            AclOperation.READ,
-            AclOperation.WRITE,
-            AclOperation.CREATE,
-            AclOperation.DESCRIBE,
-            AclOperation.DELETE,
-            AclOperation.ALTER,
-            AclOperation.DESCRIBE_CONFIGS,
-            AclOperation.ALTER_CONFIGS);
-
-    private static final int GROUP = bits(AclOperation.READ, AclOperation.DESCRIBE, AclOperation.DELETE);
+    private static final List<Operation> OF_GROUP = List.of(Operation.READ, Operation.DESCRIBE, Operation.DELETE);
 
     private AuthorizedOperations() {}
 
     /** On the cluster. */
-    public static int cluster(boolean asked) {
-        return asked ? CLUSTER : NOT_ASKED;
+    public static int cluster(boolean asked, Call call) {
+        return asked ? bits(ResourceType.CLUSTER.operations(), Right::cluster, call) : NOT_ASKED;
     }
 
     /** On a topic. */
-    public static int topic(boolean asked) {
-        return asked ? TOPIC : NOT_ASKED;
+    public static int topic(boolean asked, String name, Call call) {
+        return asked
+                ? bits(ResourceType.TOPIC.operations(), operation -> Right.topic(operation, name), call)
+                : NOT_ASKED;
     }
 
     /** On a group. */
-    public static int group(boolean asked) {
-        return asked ? GROUP : NOT_ASKED;
+    public static int group(boolean asked, String name, Call call) {
+        return asked ? bits(OF_GROUP, operation -> Right.group(operation, name), call) : NOT_ASKED;
     }
 
-    private static int bits(AclOperation... operations) {
-        return Stream.of(operations)
-                .mapToInt(operation -> 1 << operation.code())
-                .reduce(0, (a, b) -> a | b);
+    private static int bits(List<Operation> operations, Function<Operation, Right> right, Call call) {
+        int bits = 0;
+        for (Operation operation : operations) {
+            if (call.rights().has(call.context(), right.apply(operation))) {
+                bits |= 1 << AclOperation.valueOf(operation.name()).code();
+            }
+        }
+        return bits;
     }
 }

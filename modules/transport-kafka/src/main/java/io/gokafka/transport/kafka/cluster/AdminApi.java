@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * @param api answers otherwise; it overrides none of the default methods
  */
-record AdminApi<Q extends ApiMessage>(Requests requests, Api<Q> api) implements Api<Q> {
+public record AdminApi<Q extends ApiMessage>(Requests requests, Api<Q> api) implements Api<Q> {
     /** The outcome that closes the connection. */
     static <T> CompletableFuture<T> notOpen() {
         return CompletableFuture.failedFuture(new ConnectionEndException("the broker is starting up or shutting down"));

@@ -4,6 +4,8 @@ import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
@@ -55,8 +57,8 @@ final class DeleteTopicsApi implements Api<DeleteTopicsRequestData> {
     @Override
     public CompletableFuture<DeleteTopicsResponseData> answer(DeleteTopicsRequestData request, Call call) {
         List<Doomed> named = call.version() < TOPIC_IDS
-                ? request.topicNames().stream().map(this::named).toList()
-                : request.topics().stream().map(this::named).toList();
+                ? request.topicNames().stream().map(topic -> named(topic, call)).toList()
+                : request.topics().stream().map(topic -> named(topic, call)).toList();
         Set<String> duplicates = Answers.duplicates(named.stream().flatMap(topic -> topic.name().stream()));
         List<CompletableFuture<DeletableTopicResult>> results = named.stream()
                 .distinct()
@@ -77,12 +79,12 @@ final class DeleteTopicsApi implements Api<DeleteTopicsRequestData> {
      */
     private record Doomed(Optional<String> name, Uuid id, boolean byId, Optional<Failure> problem) {}
 
-    private Doomed named(String name) {
-        Uuid id = topics.find(name).map(topic -> Uuids.of(topic.id())).orElse(Uuid.ZERO_UUID);
+    private Doomed named(String name, Call call) {
+        Uuid id = call.find(topics, name).map(topic -> Uuids.of(topic.id())).orElse(Uuid.ZERO_UUID);
         return new Doomed(Optional.of(name), id, false, Optional.empty());
     }
 
-    private Doomed named(DeleteTopicState topic) {
+    private Doomed named(DeleteTopicState topic, Call call) {
         boolean byId = !topic.topicId().equals(Uuid.ZERO_UUID);
         if (byId == (topic.name() != null)) {
             Failure problem = KafkaErrors.refusal(
@@ -90,9 +92,17 @@ final class DeleteTopicsApi implements Api<DeleteTopicsRequestData> {
             return new Doomed(Optional.ofNullable(topic.name()), topic.topicId(), byId, Optional.of(problem));
         }
         if (!byId) {
-            return named(topic.name());
+            return named(topic.name(), call);
         }
         Optional<String> name = topics.find(Uuids.of(topic.topicId())).map(TopicDirectory.Topic::name);
+        if (name.isPresent() && !call.sees(name.get())) { // the answer must not tell its name
+            var _ = call.rights().check(call.context(), Right.topic(Operation.DESCRIBE, name.get()), key().name);
+            return new Doomed(
+                    Optional.empty(),
+                    topic.topicId(),
+                    true,
+                    Optional.of(Failure.of(ErrorCode.TOPIC_DENIED, "the user has no right on the topic of this id")));
+        }
         return new Doomed(
                 name,
                 topic.topicId(),

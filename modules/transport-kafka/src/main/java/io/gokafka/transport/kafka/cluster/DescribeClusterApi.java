@@ -66,7 +66,7 @@ final class DescribeClusterApi implements Api<DescribeClusterRequestData> {
                 .setClusterId(metadata.clusterId())
                 .setControllerId(brokers.controller())
                 .setClusterAuthorizedOperations(
-                        AuthorizedOperations.cluster(request.includeClusterAuthorizedOperations()));
+                        AuthorizedOperations.cluster(request.includeClusterAuthorizedOperations(), call));
         List<KafkaBrokers.Node> nodes = request.includeFencedBrokers() ? brokers.all() : brokers.live();
         nodes.forEach(node -> response.brokers()
                 .add(new DescribeClusterBroker()

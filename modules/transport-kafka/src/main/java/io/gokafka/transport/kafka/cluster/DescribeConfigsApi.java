@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 
 /** The settings of topics, groups and brokers; those of brokers by our names, and by those of Kafka where it has one. */
 final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
@@ -66,7 +68,10 @@ final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
             Call call) {
         if ((isBroker(resource) && resource.resourceName().isEmpty())
                 || resource.resourceType() == ConfigValues.CLIENT_METRICS) {
-            return CompletableFuture.completedFuture(result(resource)); // none can be set
+            Errors error = call.check(Operation.DESCRIBE_CONFIGS, key()).isEmpty()
+                    ? Errors.NONE
+                    : Errors.CLUSTER_AUTHORIZATION_FAILED;
+            return CompletableFuture.completedFuture(result(resource).setErrorCode(error.code())); // none can be set
         }
         return Answers.map(
                 Answers.attempt(() -> requests.submit(read(resource, brokers), call.context())),

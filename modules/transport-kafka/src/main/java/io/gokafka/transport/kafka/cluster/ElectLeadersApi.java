@@ -6,6 +6,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
@@ -51,6 +52,9 @@ final class ElectLeadersApi implements Api<ElectLeadersRequestData> {
     public CompletableFuture<ElectLeadersResponseData> answer(ElectLeadersRequestData request, Call call)
             throws InterruptedException {
         boolean all = request.topicPartitions() == null;
+        if (all && call.check(Operation.ALTER, key()).isPresent()) { // it may see no partition that could be refused
+            return CompletableFuture.completedFuture(failed(ErrorCode.CLUSTER_DENIED, call));
+        }
         List<TopicPartition> partitions;
         try {
             partitions = all ? all(call) : named(request);

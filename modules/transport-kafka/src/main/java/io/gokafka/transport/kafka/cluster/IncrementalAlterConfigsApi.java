@@ -4,6 +4,7 @@ import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.Altera
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Changes settings of topics and groups, one by one. */
 final class IncrementalAlterConfigsApi implements Api<IncrementalAlterConfigsRequestData> {
@@ -67,7 +69,10 @@ final class IncrementalAlterConfigsApi implements Api<IncrementalAlterConfigsReq
     private CompletableFuture<AlterConfigsResourceResponse> alter(
             AlterConfigsResource resource, Set<ConfigTarget> duplicates, boolean validateOnly, Call call) {
         if (hasNoEffect(resource)) {
-            return CompletableFuture.completedFuture(response(resource));
+            Errors error = call.check(Operation.ALTER_CONFIGS, key()).isEmpty()
+                    ? Errors.NONE
+                    : Errors.CLUSTER_AUTHORIZATION_FAILED;
+            return CompletableFuture.completedFuture(response(resource).setErrorCode(error.code()));
         }
         CompletableFuture<Void> altered = Answers.attempt(() -> {
             ConfigTarget target = target(resource);

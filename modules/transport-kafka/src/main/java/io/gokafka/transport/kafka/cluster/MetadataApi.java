@@ -136,17 +136,18 @@ final class MetadataApi implements Api<MetadataRequestData> {
                 .setClusterId(metadata.clusterId())
                 .setControllerId(brokers.controller())
                 .setClusterAuthorizedOperations(
-                        AuthorizedOperations.cluster(request.includeClusterAuthorizedOperations()));
+                        AuthorizedOperations.cluster(request.includeClusterAuthorizedOperations(), call));
         brokers.advised()
                 .forEach(node -> response.brokers()
                         .add(new MetadataResponseBroker()
                                 .setNodeId(node.id())
                                 .setHost(node.address().host())
                                 .setPort(node.address().port())));
-        int operations = AuthorizedOperations.topic(request.includeTopicAuthorizedOperations());
+        boolean asked = request.includeTopicAuthorizedOperations();
         metadata.topics()
-                .forEach(
-                        topic -> response.topics().add(topic(topic, brokers).setTopicAuthorizedOperations(operations)));
+                .forEach(topic -> response.topics()
+                        .add(topic(topic, brokers)
+                                .setTopicAuthorizedOperations(AuthorizedOperations.topic(asked, topic.name(), call))));
         metadata.failures().forEach((name, failure) -> response.topics().add(failed(name, failure)));
         metadata.failuresById()
                 .forEach((id, failure) ->

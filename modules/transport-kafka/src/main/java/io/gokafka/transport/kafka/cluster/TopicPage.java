@@ -33,10 +33,12 @@ final class TopicPage {
     private final DescribeTopicPartitionsRequestData request;
     private final Metadata.Result metadata;
     private final KafkaBrokers brokers;
+    private final Call call;
     private int room;
 
     TopicPage(DescribeTopicPartitionsRequestData request, Metadata.Result metadata, Call call) {
         this.request = request;
+        this.call = call;
         this.metadata = metadata;
         brokers = KafkaBrokers.of(metadata, call);
         room = Math.clamp(request.responsePartitionLimit(), 1, MAX_PARTITIONS);
@@ -110,7 +112,7 @@ final class TopicPage {
                 .setName(topic.name())
                 .setTopicId(Uuids.of(topic.id()))
                 .setIsInternal(TopicNames.isInternal(topic.name()))
-                .setTopicAuthorizedOperations(AuthorizedOperations.topic(true))
+                .setTopicAuthorizedOperations(AuthorizedOperations.topic(true, topic.name(), call))
                 .setPartitions(partitions.stream()
                         .map(partition -> describe(brokers.view(partition)))
                         .toList());

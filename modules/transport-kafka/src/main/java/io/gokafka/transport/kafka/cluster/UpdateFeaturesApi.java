@@ -1,7 +1,9 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import java.util.List;
@@ -45,6 +47,12 @@ final class UpdateFeaturesApi implements Api<UpdateFeaturesRequestData> {
 
     @Override
     public CompletableFuture<UpdateFeaturesResponseData> answer(UpdateFeaturesRequestData request, Call call) {
+        Optional<Failure> refusal = call.check(Operation.ALTER, key());
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(new UpdateFeaturesResponseData()
+                    .setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code())
+                    .setErrorMessage(refusal.get().message()));
+        }
         List<Feature> known = requests.features();
         Optional<String> problem = request.featureUpdates().stream()
                 .flatMap(update -> problem(update, known, request.validateOnly()).stream())

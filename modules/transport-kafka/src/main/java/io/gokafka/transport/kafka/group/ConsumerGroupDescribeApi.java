@@ -51,9 +51,9 @@ final class ConsumerGroupDescribeApi implements Api<ConsumerGroupDescribeRequest
     @Override
     public CompletableFuture<ConsumerGroupDescribeResponseData> answer(
             ConsumerGroupDescribeRequestData request, Call call) {
-        int operations = AuthorizedOperations.group(request.includeAuthorizedOperations());
+        boolean asked = request.includeAuthorizedOperations();
         List<CompletableFuture<DescribedGroup>> groups = request.groupIds().stream()
-                .map(group -> describe(group, operations, call))
+                .map(group -> describe(group, AuthorizedOperations.group(asked, group, call), call))
                 .toList();
         return Answers.all(groups).thenApply(done -> new ConsumerGroupDescribeResponseData().setGroups(done));
     }

@@ -50,9 +50,9 @@ final class DescribeGroupsApi implements Api<DescribeGroupsRequestData> {
 
     @Override
     public CompletableFuture<DescribeGroupsResponseData> answer(DescribeGroupsRequestData request, Call call) {
-        int operations = AuthorizedOperations.group(request.includeAuthorizedOperations());
+        boolean asked = request.includeAuthorizedOperations();
         List<CompletableFuture<DescribedGroup>> groups = request.groups().stream()
-                .map(group -> describe(group, operations, call))
+                .map(group -> describe(group, AuthorizedOperations.group(asked, group, call), call))
                 .toList();
         return Answers.all(groups).thenApply(done -> new DescribeGroupsResponseData().setGroups(done));
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,14 +41,16 @@ record OffsetAnswer(OffsetQuestion question, Errors error, List<Topic> topics) {
     record Partition(int index, CommittedOffset offset, Errors error) {}
 
     /** Each partition that was asked for has an answer, also without an offset. */
-    static OffsetAnswer of(OffsetQuestion question, FetchOffsets.Result found) {
+    static OffsetAnswer of(OffsetQuestion question, FetchOffsets.Result found, Set<String> hiddenTopics) {
         return new OffsetAnswer(
                 question,
                 Errors.NONE,
                 topics(
                         question,
                         (topic, partition) -> topic.name()
-                                .map(name -> partition(new TopicPartition(name, partition), found))
+                                .map(name -> hiddenTopics.contains(name)
+                                        ? new Partition(partition, NONE, Errors.TOPIC_AUTHORIZATION_FAILED)
+                                        : partition(new TopicPartition(name, partition), found))
                                 .orElseGet(() -> new Partition(partition, NONE, Errors.UNKNOWN_TOPIC_ID))));
     }
 

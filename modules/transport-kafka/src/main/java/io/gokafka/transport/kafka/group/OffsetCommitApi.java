@@ -58,7 +58,7 @@ final class OffsetCommitApi implements Api<OffsetCommitRequestData> {
     public CompletableFuture<OffsetCommitResponseData> answer(OffsetCommitRequestData request, Call call) {
         WantedOffsets wanted = new WantedOffsets();
         OffsetCommitResponseData response = new OffsetCommitResponseData();
-        request.topics().forEach(topic -> response.topics().add(add(topic, wanted, call.version())));
+        request.topics().forEach(topic -> response.topics().add(add(topic, wanted, call)));
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
@@ -82,10 +82,10 @@ final class OffsetCommitApi implements Api<OffsetCommitRequestData> {
                 : GroupErrors.ofCommit(code);
     }
 
-    private OffsetCommitResponseTopic add(OffsetCommitRequestTopic topic, WantedOffsets wanted, short version) {
-        boolean byName = version < TOPIC_IDS;
+    private OffsetCommitResponseTopic add(OffsetCommitRequestTopic topic, WantedOffsets wanted, Call call) {
+        boolean byName = call.version() < TOPIC_IDS;
         Optional<TopicDirectory.Topic> found =
-                byName ? topics.find(topic.name()) : topics.find(Uuids.of(topic.topicId()));
+                byName ? call.find(topics, topic.name()) : call.find(topics, Uuids.of(topic.topicId()));
         Errors unknown = byName ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.UNKNOWN_TOPIC_ID;
         List<OffsetCommitResponsePartition> answers = new ArrayList<>();
         topic.partitions().forEach(partition -> {

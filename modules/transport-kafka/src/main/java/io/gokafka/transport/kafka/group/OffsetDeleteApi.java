@@ -47,7 +47,8 @@ final class OffsetDeleteApi implements Api<OffsetDeleteRequestData> {
 
     @Override
     public CompletableFuture<OffsetDeleteResponseData> answer(OffsetDeleteRequestData request, Call call) {
-        Set<TopicPartition> known = partitions(request).filter(this::exists).collect(Collectors.toSet());
+        Set<TopicPartition> known =
+                partitions(request).filter(each -> exists(each, call)).collect(Collectors.toSet());
         return Answers.map(
                 requests.submit(new DeleteOffsets(request.groupId(), known), call.context()),
                 result -> response(request, known, result),
@@ -61,9 +62,9 @@ final class OffsetDeleteApi implements Api<OffsetDeleteRequestData> {
                         .map(partition -> new TopicPartition(topic.name(), partition.partitionIndex())));
     }
 
-    private boolean exists(TopicPartition partition) {
+    private boolean exists(TopicPartition partition, Call call) {
         return partition.partition() >= 0
-                && topics.find(partition.topic())
+                && call.find(topics, partition.topic())
                         .filter(topic -> partition.partition() < topic.partitions())
                         .isPresent();
     }

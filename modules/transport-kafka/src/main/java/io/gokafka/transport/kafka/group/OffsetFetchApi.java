@@ -3,6 +3,8 @@ package io.gokafka.transport.kafka.group;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
@@ -10,7 +12,10 @@ import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
@@ -65,11 +70,25 @@ final class OffsetFetchApi implements Api<OffsetFetchRequestData> {
 
     private CompletableFuture<OffsetAnswer> read(OffsetQuestion question, boolean stable, Call call) {
         boolean byId = call.version() >= TOPIC_IDS;
-        FetchOffsets request = new FetchOffsets(question.group(), question.partitions(), question.member(), stable);
+        Predicate<String> visible = topic -> call.rights()
+                .check(call.context(), Right.topic(Operation.DESCRIBE, topic), key().name)
+                .isEmpty();
+        Set<String> hidden = question.topics().orElse(List.of()).stream()
+                .flatMap(topic -> topic.name().stream())
+                .filter(visible.negate())
+                .collect(Collectors.toSet());
+        FetchOffsets request = new FetchOffsets(
+                question.group(),
+                question.partitions()
+                        .map(all -> all.stream()
+                                .filter(each -> !hidden.contains(each.topic()))
+                                .toList()),
+                question.member(),
+                stable);
         return Answers.map(
                 requests.submit(request, call.context()),
                 found -> question.topics().isPresent()
-                        ? OffsetAnswer.of(question, found)
+                        ? OffsetAnswer.of(question, found, hidden)
                         : OffsetAnswer.ofAll(question, found, byId ? Optional.of(topics) : Optional.empty()),
                 failure -> OffsetAnswer.failed(question, GroupErrors.ofOffsets(failure.code())));
     }

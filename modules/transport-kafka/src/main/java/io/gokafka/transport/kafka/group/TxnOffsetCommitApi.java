@@ -56,7 +56,7 @@ final class TxnOffsetCommitApi implements Api<TxnOffsetCommitRequestData> {
     public CompletableFuture<TxnOffsetCommitResponseData> answer(TxnOffsetCommitRequestData request, Call call) {
         WantedOffsets wanted = new WantedOffsets();
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
-        request.topics().forEach(topic -> response.topics().add(add(topic, wanted, call.version())));
+        request.topics().forEach(topic -> response.topics().add(add(topic, wanted, call)));
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
@@ -79,10 +79,10 @@ final class TxnOffsetCommitApi implements Api<TxnOffsetCommitRequestData> {
                 });
     }
 
-    private TxnOffsetCommitResponseTopic add(TxnOffsetCommitRequestTopic topic, WantedOffsets wanted, short version) {
-        boolean byName = version < TOPIC_IDS;
+    private TxnOffsetCommitResponseTopic add(TxnOffsetCommitRequestTopic topic, WantedOffsets wanted, Call call) {
+        boolean byName = call.version() < TOPIC_IDS;
         Optional<TopicDirectory.Topic> found =
-                byName ? topics.find(topic.name()) : topics.find(Uuids.of(topic.topicId()));
+                byName ? call.find(topics, topic.name()) : call.find(topics, Uuids.of(topic.topicId()));
         Errors unknown = byName ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.UNKNOWN_TOPIC_ID;
         List<TxnOffsetCommitResponsePartition> answers = new ArrayList<>();
         topic.partitions().forEach(partition -> {

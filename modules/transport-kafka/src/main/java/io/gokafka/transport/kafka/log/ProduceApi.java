@@ -68,7 +68,7 @@ final class ProduceApi implements Api<ProduceRequestData> {
         ProduceResponseData result = new ProduceResponseData();
         List<ProduceOutcome> outcomes = new ArrayList<>();
         for (TopicProduceData topic : request.topicData()) {
-            Optional<TopicDirectory.Topic> known = find(topic, call.version());
+            Optional<TopicDirectory.Topic> known = find(topic, call);
             String name = known.map(TopicDirectory.Topic::name).orElse("");
             TopicProduceResponse response =
                     new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
@@ -82,8 +82,10 @@ final class ProduceApi implements Api<ProduceRequestData> {
         return isAnswered(request) ? answer : answer.thenApply(ProduceApi::endIfFailed);
     }
 
-    private Optional<TopicDirectory.Topic> find(TopicProduceData topic, short version) {
-        return version >= IDS_SINCE ? topics.find(Uuids.of(topic.topicId())) : topics.find(topic.name());
+    private Optional<TopicDirectory.Topic> find(TopicProduceData topic, Call call) {
+        return call.version() >= IDS_SINCE
+                ? call.find(topics, Uuids.of(topic.topicId()))
+                : call.find(topics, topic.name());
     }
 
     private CompletableFuture<Produce.Result> append(

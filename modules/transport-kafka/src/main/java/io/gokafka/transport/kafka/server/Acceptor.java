@@ -16,11 +16,13 @@ final class Acceptor {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Listener listener;
+    private final Entrance entrance;
     private final ServerSocketChannel server;
     private final HostPort bound;
 
     /** Binds the address. Connections wait until {@link #start}. */
-    Acceptor(Listener listener) {
+    Acceptor(Listener listener, Entrance entrance) {
+        this.entrance = entrance;
         this.listener = listener;
         server = Listening.bind(listener);
         bound = new HostPort(listener.address().host(), Listening.port(server));
@@ -34,7 +36,7 @@ final class Acceptor {
         boolean failed = false; // says so once each time
         while (server.isOpen()) {
             try {
-                connections.accept(server.accept(), listener.endpoint());
+                connections.accept(server.accept(), entrance);
                 failed = false;
             } catch (ClosedChannelException e) {
                 LOG.log(Level.DEBUG, "the listener on {0} accepts no more: {1}", bound, e.getMessage());
@@ -52,6 +54,10 @@ final class Acceptor {
 
     Listener listener() {
         return listener;
+    }
+
+    boolean hasTls() {
+        return entrance.protocol().hasTls();
     }
 
     HostPort bound() {

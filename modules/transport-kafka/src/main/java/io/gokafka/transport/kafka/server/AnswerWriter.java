@@ -139,6 +139,7 @@ final class AnswerWriter {
         pending.memory().close(); // a peer that is slow to take its answer keeps nothing from the others' requests
         try {
             if (pending.isSent()) {
+                pending.beforeSending().accept(answer);
                 sender.send(EncodedAnswer.of(pending, answer));
             }
         } finally {
@@ -146,7 +147,7 @@ final class AnswerWriter {
         }
         if (pending.isLast().getAsBoolean()) {
             flush();
-            throw new ConnectionEndException("another broker will serve its client better");
+            throw new ConnectionEndException("its last answer is sent");
         }
     }
 

@@ -1,9 +1,13 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.request.RequestException;
+import io.gokafka.transport.kafka.api.Login;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,6 +28,8 @@ final class Connection {
     private static final int SMALL_POLL = 1 << 20;
 
     private final SocketChannel channel;
+    private final Link link;
+    private final Throttle throttle;
     private final String remote;
     private final Dispatcher dispatcher;
     private final StrangersLog strangers;
@@ -46,18 +52,20 @@ final class Connection {
     Connection(
             SocketChannel channel,
             String remote,
-            String endpoint,
+            Entrance entrance,
             ConnectionLimits limits,
             Consumer<Connection> onEnd) {
         this.channel = channel;
         this.remote = remote;
         this.strangers = limits.strangers();
         this.signpost = limits.signpost();
-        this.dispatcher = new Dispatcher(endpoint);
+        link = new Link(channel, remote, entrance, limits.nanos());
+        throttle = new Throttle(entrance.security().quotas(), limits.nanos());
+        dispatcher = new Dispatcher(entrance.endpoint(), entrance.security().rights(), throttle);
         this.onEnd = onEnd;
         progress = new Progress(limits.nanos());
-        frames = new FrameReader(channel, limits.frames(), limits.memory(), progress, this::cutOffSlow);
-        answers = new AnswerWriter(channel, lane, progress, remote);
+        frames = new FrameReader(link.in(), limits.frames(), limits.memory(), progress, this::cutOffSlow);
+        answers = new AnswerWriter(link.out(), lane, progress, remote);
         reader = Thread.ofVirtual().name("kafka-reader " + remote).unstarted(this::read);
         writer = Thread.ofVirtual().name("kafka-writer " + remote).unstarted(this::write);
     }
@@ -69,14 +77,15 @@ final class Connection {
 
     private void read() {
         try {
+            Login login = link.enter();
             boolean more = true;
             while (more) {
-                more = takeNext() && !draining;
+                more = (login.expectsBareMessage() ? takeBare(login) : takeNext(login)) && !draining;
                 isKafkaClient |= more;
             }
         } catch (BadRequestException e) {
             refuse(e);
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException | InterruptedException | RequestException e) {
             LOG.log(Level.DEBUG, "nothing more is read from {0}: {1}", remote, e.getMessage());
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "a request of " + remote + " failed, its connection is closed", e);
@@ -88,7 +97,7 @@ final class Connection {
     }
 
     private void refuse(BadRequestException why) {
-        if (isKafkaClient || why.protocol().isEmpty()) {
+        if (isKafkaClient || !link.isPlain() || why.protocol().isEmpty()) {
             strangers.closed(remote, String.valueOf(why.getMessage()));
             return;
         }
@@ -100,22 +109,42 @@ final class Connection {
     }
 
     /** On its own, so that a large request does not stay in memory for a variable while the next is awaited. */
-    private boolean takeNext() throws IOException, InterruptedException {
-        Frame frame = frames.next();
-        if (frame == null) {
-            return false;
-        }
-        take(frame);
-        return true;
+    private boolean takeNext(Login login) throws IOException, InterruptedException {
+        throttle.await();
+        Frame frame = login.session().isPresent() ? frames.next() : frames.nextBeforeLogin();
+        return frame != null && take(frame, login);
     }
 
-    private void take(Frame frame) throws InterruptedException {
+    private boolean takeBare(Login login) throws IOException, InterruptedException {
+        ByteBuffer message = frames.nextSmall();
+        if (message == null) {
+            return false;
+        }
+        lane.enter(false); // behind the answer to the handshake
+        try {
+            byte[] bytes = new byte[message.remaining()];
+            message.get(bytes);
+            link.answerBare(login.step(bytes));
+            return true;
+        } finally {
+            lane.leave();
+        }
+    }
+
+    /** Whether the client may go on. */
+    private boolean take(Frame frame, Login login) throws InterruptedException {
         boolean handedOver = false;
         boolean entered = false;
         try {
             lane.enter(frame.api().isPipelined());
             entered = true;
-            PendingAnswer pending = dispatcher.dispatch(frame, remote);
+            throttle.await(); // the answer before it may have been a large one
+            Optional<String> objection = login.objection(frame.api().key());
+            if (objection.isPresent()) {
+                link.refused(objection.get());
+                return false;
+            }
+            PendingAnswer pending = dispatcher.dispatch(frame, remote, login);
             if (frame.api().givesMemoryBack() || isIdle(frame)) {
                 frame.memory().close();
             }
@@ -133,6 +162,7 @@ final class Connection {
         if (draining) {
             giveUpLongPoll();
         }
+        return true;
     }
 
     /** What waits for something to happen must not take the memory that makes it happen. */
@@ -151,6 +181,8 @@ final class Connection {
         boolean sentAll = false;
         try {
             sentAll = answers.run();
+            progress.writer(Progress.Writer.WRITING);
+            link.sayGoodbye();
         } finally {
             close();
             answers.dropRest(sentAll);
@@ -170,6 +202,7 @@ final class Connection {
     /** Reads no more; answers what was read, then ends. */
     void drain() {
         draining = true;
+        throttle.end();
         giveUpLongPoll();
         try {
             channel.shutdownInput();
@@ -198,15 +231,24 @@ final class Connection {
     }
 
     private void close() {
-        try {
-            channel.close();
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "connection of {0} does not close: {1}", remote, e.getMessage());
-        }
+        throttle.end();
+        link.close();
     }
 
-    /** Closes the connection if nothing has gone over it for too long. */
+    /** See {@link Link#isEntering}. */
+    boolean isEntering() {
+        return link.isEntering();
+    }
+
+    /** Logs why the client may not stay, and ends at once. */
+    void expel(String why) {
+        link.refused(why);
+        cutOff();
+    }
+
+    /** Closes the connection if nothing has gone over it for too long, or its session has ended. */
     void closeIfStale(Duration idleTimeout) {
+        link.objection().ifPresent(this::expel);
         if (progress.isStale(idleTimeout)) {
             LOG.log(Level.DEBUG, "connection of {0} is closed: nothing went over it for too long", remote);
             close();

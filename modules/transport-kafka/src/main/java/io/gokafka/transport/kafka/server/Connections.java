@@ -7,6 +7,9 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -18,6 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Connections {
     private static final System.Logger LOG = System.getLogger(Connections.class.getName());
 
+    /** Handshakes and logins at a time. Each takes up to 100 KiB, and anybody can begin one. */
+    private static final int MOST_ENTERING = 1024;
+
+    private final Deque<Connection> entering = new ArrayDeque<>(); // the oldest first
     private final int most;
     private final ConnectionLimits limits;
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
@@ -29,32 +36,52 @@ final class Connections {
         this.limits = limits;
     }
 
-    /** Serves a connection, or closes it when there are too many. The endpoint names its listener. */
-    synchronized void accept(SocketChannel channel, String endpoint) throws IOException {
+    /** Serves a connection, or closes it when there are too many.  */
+    synchronized void accept(SocketChannel channel, Entrance entrance) throws IOException {
         if (open.size() >= most || closed) {
             refuse(channel);
             return;
         }
         full = false;
+        Optional<Runnable> counted =
+                entrance.security().connections().admit(channel.socket().getInetAddress());
         boolean served = false;
         try {
-            serve(channel, endpoint);
-            served = true;
+            if (counted.isPresent()) {
+                serve(channel, entrance, counted.get());
+                served = true;
+            }
         } finally {
             if (!served) {
+                counted.ifPresent(Runnable::run);
                 channel.close();
             }
         }
     }
 
-    private void serve(SocketChannel channel, String endpoint) throws IOException {
+    private void serve(SocketChannel channel, Entrance entrance, Runnable onEnd) throws IOException {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-        Connection connection = new Connection(channel, remote(channel), endpoint, limits, open::remove);
+        Connection connection = new Connection(channel, remote(channel), entrance, limits, ended -> {
+            open.remove(ended);
+            onEnd.run();
+        });
+        if (connection.isEntering()) {
+            makeRoomToEnter();
+            entering.add(connection);
+        }
         open.add(connection);
         connection.start();
         if (closed) {
             connection.drain();
+        }
+    }
+
+    /** The oldest goes, so that strangers who stay silent keep nobody out. */
+    private void makeRoomToEnter() {
+        entering.removeIf(connection -> !connection.isEntering());
+        if (entering.size() >= MOST_ENTERING) {
+            entering.remove().expel("it is the slowest of " + MOST_ENTERING + " clients that are logging in");
         }
     }
 
@@ -68,7 +95,7 @@ final class Connections {
 
     private static String remote(SocketChannel channel) throws IOException {
         if (channel.getRemoteAddress() instanceof InetSocketAddress inet) {
-            return new HostPort(inet.getHostString(), inet.getPort()).toString();
+            return new HostPort(inet.getAddress().getHostAddress(), inet.getPort()).toString();
         }
         return "unknown";
     }

@@ -1,8 +1,12 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Rights;
+import io.gokafka.api.security.Session;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.Login;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,9 +28,13 @@ final class Dispatcher {
     private static final long MOST_MEMORY = Runtime.getRuntime().maxMemory() / 4;
 
     private final String endpoint;
+    private final Rights rights;
+    private final Throttle throttle;
 
     /** For requests that come to the listener with this {@linkplain Call#endpoint name}. */
-    Dispatcher(String endpoint) {
+    Dispatcher(String endpoint, Rights rights, Throttle throttle) {
+        this.rights = rights;
+        this.throttle = throttle;
         this.endpoint = endpoint;
     }
 
@@ -36,11 +44,11 @@ final class Dispatcher {
      * @param remote the client's address, for people
      * @throws BadRequestException when it is not of the protocol, or of a version that is not served
      */
-    PendingAnswer dispatch(Frame frame, String remote) throws InterruptedException {
-        return dispatch(frame.api(), frame, remote);
+    PendingAnswer dispatch(Frame frame, String remote, Login login) throws InterruptedException {
+        return dispatch(frame.api(), frame, remote, login);
     }
 
-    private <Q extends ApiMessage> PendingAnswer dispatch(Api<Q> api, Frame frame, String remote)
+    private <Q extends ApiMessage> PendingAnswer dispatch(Api<Q> api, Frame frame, String remote, Login login)
             throws InterruptedException {
         ByteBuffer bytes = frame.bytes();
         short version = bytes.getShort(Short.BYTES);
@@ -50,8 +58,12 @@ final class Dispatcher {
         }
         Q body = body(api, version, bytes);
         AtomicBoolean isLast = new AtomicBoolean();
-        Call call = new Call(
-                version, new RequestContext(text(header.clientId()), remote), endpoint, () -> isLast.set(true));
+        RequestContext client = new RequestContext(
+                text(header.clientId()),
+                remote,
+                BrokerProof.NONE,
+                login.session().orElse(Session.ANONYMOUS));
+        Call call = new Call(version, client, endpoint, () -> isLast.set(true), rights, login);
         return new PendingAnswer(
                 header.correlationId(),
                 api.key().responseHeaderVersion(version),
@@ -60,6 +72,7 @@ final class Dispatcher {
                 api.isLongPoll(),
                 isLast::get,
                 api.answer(body, call),
+                throttle.count(api.key(), version, bytes.limit(), client),
                 frame.memory());
     }
 
@@ -101,6 +114,7 @@ final class Dispatcher {
                 false,
                 () -> false,
                 CompletableFuture.completedFuture(versions.unsupportedVersion()),
+                _ -> {},
                 frame.memory());
     }
 

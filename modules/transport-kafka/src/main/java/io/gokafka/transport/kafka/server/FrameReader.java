@@ -23,6 +23,9 @@ final class FrameReader {
     /** No read asks for more: the JDK keeps a buffer outside the heap of what was asked for. */
     private static final int LARGEST_READ = 128 << 10;
 
+    /** The largest message before a login. Tokens with many claims have some KiB. */
+    private static final int BEFORE_LOGIN = 32 << 10;
+
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final ReadableByteChannel channel;
@@ -60,6 +63,29 @@ final class FrameReader {
             return begin(api, size, weight);
         }
         return fill(api, NOTHING, size, take(weight));
+    }
+
+    /** As {@link #next}, for a client that has not logged in. It takes no memory from the others. */
+    @Nullable Frame nextBeforeLogin() throws IOException, InterruptedException {
+        ByteBuffer bytes = nextSmall();
+        if (bytes == null) {
+            return null;
+        }
+        return new Frame(limits.check(bytes.limit(), bytes.getShort(0)), bytes, take(0));
+    }
+
+    /** The next message of a login, without its size; null when the peer has ended. */
+    @Nullable ByteBuffer nextSmall() throws IOException {
+        if (!fillAhead(Integer.BYTES)) {
+            return null;
+        }
+        int size = ahead.getInt();
+        if (size < Short.BYTES || size > BEFORE_LOGIN) {
+            throw new BadRequestException(
+                    "a message of " + size + " bytes before a login: allowed are up to " + BEFORE_LOGIN);
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(size);
+        return fill(bytes) ? bytes.flip() : null;
     }
 
     /** The first bytes tell whether the whole comes at once, or is to wait for its turn. */

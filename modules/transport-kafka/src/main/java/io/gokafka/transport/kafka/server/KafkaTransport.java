@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka.server;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.Transport;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -41,7 +42,8 @@ public final class KafkaTransport implements Transport {
      *
      * @param broker tells its addresses to clients that have come to the wrong port
      */
-    public static KafkaTransport start(ServerSettings settings, KafkaApis apis, int maxRequestBytes, Requests broker) {
+    public static KafkaTransport start(
+            ServerSettings settings, KafkaApis apis, int maxRequestBytes, Requests broker, Security security) {
         FileDescriptors.openClassesOf(KafkaTransport.class);
         ConnectionLimits limits = new ConnectionLimits(
                 new FrameLimits(apis, maxRequestBytes),
@@ -51,17 +53,19 @@ public final class KafkaTransport implements Transport {
                 System::nanoTime);
         Connections connections = new Connections(
                 FileDescriptors.connections("kafka-max-connections", settings.maxConnections(), 3), limits);
-        KafkaTransport transport = new KafkaTransport(settings, bind(settings.listeners()), connections);
+        KafkaTransport transport = new KafkaTransport(settings, bind(settings, security), connections);
         transport.acceptors.forEach(acceptor -> acceptor.start(connections));
         transport.sweeper.start();
         return transport;
     }
 
     /** Binds all or none. */
-    private static List<Acceptor> bind(List<Listener> listeners) {
+    private static List<Acceptor> bind(ServerSettings settings, Security security) {
         List<Acceptor> bound = new ArrayList<>();
         try {
-            listeners.forEach(listener -> bound.add(new Acceptor(listener)));
+            settings.listeners()
+                    .forEach(listener ->
+                            bound.add(new Acceptor(listener, settings.security().of(listener, security))));
         } catch (RuntimeException e) {
             bound.forEach(Acceptor::close);
             throw e;
@@ -102,6 +106,14 @@ public final class KafkaTransport implements Transport {
         Map<String, HostPort> named = new HashMap<>();
         acceptors.forEach(each -> each.listener().name().ifPresent(name -> named.put(name, each.advertised())));
         return Map.copyOf(named);
+    }
+
+    @Override
+    public List<HostPort> plainAddresses() {
+        return acceptors.stream()
+                .filter(each -> !each.hasTls())
+                .map(Acceptor::bound)
+                .toList();
     }
 
     @Override

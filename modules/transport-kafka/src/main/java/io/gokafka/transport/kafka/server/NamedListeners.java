@@ -17,10 +17,6 @@ import java.util.regex.Pattern;
 final class NamedListeners {
     private static final int MOST = 16;
     private static final Pattern ENTRY = Pattern.compile("([A-Za-z0-9_-]{1,32})://(.*)");
-    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
-
-    /** In Kafka these names switch security on. A copied setting must not open a plain port. */
-    private static final Set<String> SECURE = Set.of("ssl", "sasl_ssl", "sasl_plaintext");
 
     private static final String ALLOWED = "up to " + MOST + " of name://host:port, separated by commas";
 
@@ -62,7 +58,7 @@ final class NamedListeners {
             throw new ConfigException(setting + ", but '" + ADDRESSES.name() + "' has no listener '" + name
                     + "': add it there, or correct the name");
         }
-        if (WILDCARDS.contains(address.host())) {
+        if (address.isWildcard()) {
             throw new ConfigException(setting + ", which no client can connect to: name a host that clients reach");
         }
     }
@@ -88,10 +84,7 @@ final class NamedListeners {
                             + "' does not begin with a name of up to 32 letters, digits, - and _, as in outside://0.0.0.0:39092");
         }
         String name = parts.group(1).toLowerCase(Locale.ROOT);
-        if (SECURE.contains(name)) {
-            throw new IllegalArgumentException(
-                    "listeners have no TLS and no login, so none may be called " + parts.group(1));
-        }
+
         String address = parts.group(2).matches(":\\d+") ? "0.0.0.0" + parts.group(2) : parts.group(2); // as in Kafka
         if (listeners.put(name, HostPort.parse(address)) != null) {
             throw new IllegalArgumentException("the name '" + name + "' is there twice");

@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka.server;
 import io.gokafka.transport.kafka.api.SliceRecords;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
@@ -15,6 +16,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * @param isLongPoll whether it is given up when the client has gone
  * @param isLast whether, once the answer is there, the connection ends behind it
  * @param answer what will be the answer
+ * @param beforeSending counts the answer against quotas
  * @param memory what the request takes of the budget
  */
 record PendingAnswer(
@@ -25,6 +27,7 @@ record PendingAnswer(
         boolean isLongPoll,
         BooleanSupplier isLast,
         CompletableFuture<? extends ApiMessage> answer,
+        Consumer<ApiMessage> beforeSending,
         MemoryBudget.Share memory) {
 
     /** Nobody will send the answer. */

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * The settings of the Kafka listeners. The limits are for all of them together.
  *
  * @param listeners that of {@code kafka-addr} first
+ * @param security their TLS and logins
  * @param maxConnections connections at a time
  * @param maxRequestBytes the largest request with records
  * @param maxInFlightBytes memory of all requests in progress
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  */
 public record ServerSettings(
         List<Listener> listeners,
+        ListenerSecurity security,
         int maxConnections,
         int maxRequestBytes,
         int maxInFlightBytes,
@@ -109,6 +111,9 @@ public record ServerSettings(
             ADVERTISED_ADDR,
             NamedListeners.ADDRESSES,
             NamedListeners.ADVERTISED,
+            ListenerSecurity.FIRST,
+            ListenerSecurity.NAMED,
+            ListenerSecurity.NEEDS_CERTIFICATE,
             MAX_CONNECTIONS,
             MAX_REQUEST,
             MAX_IN_FLIGHT,
@@ -124,6 +129,7 @@ public record ServerSettings(
         return new ServerSettings(
                 Stream.concat(Stream.of(first), NamedListeners.of(settings).stream())
                         .toList(),
+                ListenerSecurity.of(settings),
                 settings.get(MAX_CONNECTIONS),
                 settings.get(MAX_REQUEST).intValue(),
                 settings.get(MAX_IN_FLIGHT).intValue(),

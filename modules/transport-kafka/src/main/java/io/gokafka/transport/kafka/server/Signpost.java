@@ -71,7 +71,7 @@ final class Signpost {
         }
     }
 
-    private static void awaitEnd(Socket socket) throws IOException {
+    static void awaitEnd(Socket socket) throws IOException {
         long deadline = System.nanoTime() + LISTENING.toNanos();
         byte[] rest = new byte[1024];
         InputStream in = socket.getInputStream();

@@ -1,6 +1,10 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.security.Quotas;
+import io.gokafka.api.security.Rights;
+import io.gokafka.api.security.Session;
 import io.gokafka.microbenchmarks.Measured;
+import io.gokafka.transport.kafka.api.Login;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -24,7 +28,9 @@ public class KafkaRequests extends Measured {
     @Param({"16384"})
     int batchBytes;
 
-    private final Dispatcher dispatcher = new Dispatcher(ServerSettings.NAME);
+    private final Dispatcher dispatcher =
+            new Dispatcher(ServerSettings.NAME, Rights.ALL, new Throttle(Quotas.NONE, System::nanoTime));
+    private final Login login = Login.as(Session.ANONYMOUS);
     private final Sink sink = new Sink();
     private final MemoryBudget budget = new MemoryBudget(BUDGET, System::nanoTime);
     private FrameReader reader;
@@ -44,7 +50,7 @@ public class KafkaRequests extends Measured {
         sender = new AnswerSender(sink, progress);
         frame = next();
         bytes = frame.bytes();
-        pending = dispatcher.dispatch(frame, "client");
+        pending = dispatcher.dispatch(frame, "client", login);
         answer = pending.answer().join();
     }
 
@@ -63,7 +69,7 @@ public class KafkaRequests extends Measured {
     /** Decodes the request, hands it to its API, and puts the answer together. */
     @Benchmark
     public PendingAnswer dispatch() throws InterruptedException {
-        return dispatcher.dispatch(new Frame(frame.api(), bytes.rewind(), frame.memory()), "client");
+        return dispatcher.dispatch(new Frame(frame.api(), bytes.rewind(), frame.memory()), "client", login);
     }
 
     /** Encodes the answer and puts it on the socket. */

@@ -1,0 +1,26 @@
+package io.gokafka.api.request;
+
+import io.gokafka.api.security.ScramCredential;
+import io.gokafka.api.security.ScramMechanism;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Creates a user, changes its password, or deletes it. A user exists while it has a credential. For any broker; fails with {@code
+ * UNSUPPORTED} where security is off.
+ *
+ * @param name 1 to 255 characters, none of them a control character
+ * @param set credentials that replace those of the same mechanisms
+ * @param remove mechanisms whose credentials are removed; {@code UNKNOWN_USER} when the user has none of them
+ * @param exists whether the user must exist ({@code UNKNOWN_USER}) or must not ({@code USER_EXISTS}); empty when either is fine
+ */
+public record AlterUser(String name, List<ScramCredential> set, List<ScramMechanism> remove, Optional<Boolean> exists)
+        implements Request<AlterUser.Result> {
+    public AlterUser {
+        set = List.copyOf(set);
+        remove = List.copyOf(remove);
+    }
+
+    /** The change is durable. Sessions with a credential that is gone end within seconds. */
+    public record Result() implements Response {}
+}

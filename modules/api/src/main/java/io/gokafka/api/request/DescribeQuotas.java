@@ -1,0 +1,15 @@
+package io.gokafka.api.request;
+
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import java.util.Map;
+
+/** Lists all quotas. For any broker. */
+public record DescribeQuotas() implements Request<DescribeQuotas.Result> {
+    /** The limits of each entity that has any. */
+    public record Result(Map<QuotaEntity, Map<QuotaType, Double>> quotas) implements Response {
+        public Result {
+            quotas = Map.copyOf(quotas);
+        }
+    }
+}

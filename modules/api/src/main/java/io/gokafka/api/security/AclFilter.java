@@ -1,0 +1,98 @@
+package io.gokafka.api.security;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Selects rules. An empty part selects all; any other must equal that part of the {@link Acl}.
+ *
+ * @param patterns how the name is compared
+ */
+public record AclFilter(
+        Optional<String> principal,
+        Optional<String> host,
+        Optional<Boolean> allows,
+        Optional<Operation> operation,
+        Optional<ResourceType> type,
+        Optional<String> name,
+        Patterns patterns) {
+    /** Selects every rule. */
+    public static final AclFilter ALL = new AclFilter(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Patterns.ANY);
+
+    /** Which patterns are selected. */
+    public enum Patterns {
+        /** Literal and prefixed ones with this very name. */
+        ANY,
+        /** Literal ones with this very name. */
+        LITERAL,
+        /** Prefixed ones with this very name. */
+        PREFIXED,
+        /** All that cover a resource of this name. */
+        MATCH
+    }
+
+    /** Selects one rule. */
+    public static AclFilter of(Acl acl) {
+        return new AclFilter(
+                Optional.of(acl.principal()),
+                Optional.of(acl.host()),
+                Optional.of(acl.allows()),
+                Optional.of(acl.operation()),
+                Optional.of(acl.type()),
+                Optional.of(acl.name()),
+                acl.prefixed() ? Patterns.PREFIXED : Patterns.LITERAL);
+    }
+
+    /**
+     * The one rule that this selects.
+     *
+     * @throws RequestException {@code INVALID_REQUEST} when a part is left open
+     */
+    public Acl toAcl() {
+        Supplier<RequestException> open = () -> new RequestException(
+                ErrorCode.INVALID_REQUEST, "a rule names all of its parts; only a filter leaves some open");
+        if (patterns != Patterns.LITERAL && patterns != Patterns.PREFIXED) {
+            throw open.get();
+        }
+        return new Acl(
+                principal.orElseThrow(open),
+                host.orElseThrow(open),
+                allows.orElseThrow(open),
+                operation.orElseThrow(open),
+                type.orElseThrow(open),
+                name.orElseThrow(open),
+                patterns == Patterns.PREFIXED);
+    }
+
+    /** Whether a rule is selected. */
+    public boolean selects(Acl acl) {
+        return fits(principal, acl.principal())
+                && fits(host, acl.host())
+                && fits(allows, acl.allows())
+                && fits(operation, acl.operation())
+                && fits(type, acl.type())
+                && selectsPattern(acl);
+    }
+
+    private boolean selectsPattern(Acl acl) {
+        return switch (patterns) {
+            case ANY -> fits(name, acl.name());
+            case LITERAL -> !acl.prefixed() && fits(name, acl.name());
+            case PREFIXED -> acl.prefixed() && fits(name, acl.name());
+            case MATCH -> name.isEmpty() || acl.covers(name.get());
+        };
+    }
+
+    private static <T> boolean fits(Optional<T> wanted, T actual) {
+        return wanted.isEmpty() || wanted.get().equals(actual);
+    }
+}

@@ -1,0 +1,36 @@
+package io.gokafka.api.security;
+
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestContext;
+import java.util.Optional;
+
+/**
+ * What a client may do. The broker checks each request by itself. A transport asks only about what it answers without the broker.
+ *
+ * <p><b>Threading.</b> Safe for use by several threads.
+ */
+public interface Rights {
+    /** Everybody may do everything. */
+    Rights ALL = new Rights() {
+        @Override
+        public boolean has(RequestContext client, Right right) {
+            return true;
+        }
+
+        @Override
+        public Optional<Failure> check(RequestContext client, Right right, String request) {
+            return Optional.empty();
+        }
+    };
+
+    /** Whether a client has a right. Nothing is logged. */
+    boolean has(RequestContext client, Right right);
+
+    /**
+     * Checks a right that a client tries to use, and logs that.
+     *
+     * @param request the kind of request, for the audit log
+     * @return the refusal; empty when it has the right
+     */
+    Optional<Failure> check(RequestContext client, Right right, String request);
+}

@@ -1,0 +1,114 @@
+package io.gokafka.api.security;
+
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a broker keeps of a password. It is enough to check a login, and not enough to make one. The arrays must not be changed.
+ *
+ * @param mechanism the hash function
+ * @param iterations 4,096 to 16,384, as in Apache Kafka
+ * @param salt 1 to 1,024 bytes
+ * @param storedKey the {@code StoredKey} of RFC 5802
+ * @param serverKey its {@code ServerKey}
+ */
+public record ScramCredential(
+        ScramMechanism mechanism, int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
+    /** The iterations of {@link #allOf}, and the fewest that are allowed. */
+    public static final int ITERATIONS = 4096;
+
+    /** The length of the salts of {@link #allOf}. */
+    public static final int SALT_BYTES = 24;
+
+    private static final int MAX_ITERATIONS = 16_384;
+    private static final int MAX_SALT_BYTES = 1024;
+
+    /** Throws {@link IllegalArgumentException} when a part is out of range. */
+    public ScramCredential {
+        if (iterations < ITERATIONS || iterations > MAX_ITERATIONS) {
+            throw new IllegalArgumentException(
+                    iterations + " iterations are out of range: allowed are " + ITERATIONS + " to " + MAX_ITERATIONS);
+        }
+        if (salt.length == 0 || salt.length > MAX_SALT_BYTES) {
+            throw new IllegalArgumentException("a salt has 1 to " + MAX_SALT_BYTES + " bytes, not " + salt.length);
+        }
+        if (storedKey.length != mechanism.length() || serverKey.length != mechanism.length()) {
+            throw new IllegalArgumentException(
+                    "keys of " + mechanism.saslName() + " have " + mechanism.length() + " bytes");
+        }
+    }
+
+    /** The credentials of a password for all mechanisms, each with a new salt. */
+    public static List<ScramCredential> allOf(String password, SecureRandom random) {
+        List<ScramCredential> all = new ArrayList<>();
+        for (ScramMechanism mechanism : ScramMechanism.values()) {
+            byte[] salt = new byte[SALT_BYTES];
+            random.nextBytes(salt);
+            all.add(ofSalted(mechanism, ITERATIONS, salt, mechanism.salted(password, salt, ITERATIONS)));
+        }
+        return List.copyOf(all);
+    }
+
+    /** The credential of a salted password, which is what Kafka's admin client sends. */
+    public static ScramCredential ofSalted(ScramMechanism mechanism, int iterations, byte[] salt, byte[] salted) {
+        return new ScramCredential(
+                mechanism,
+                iterations,
+                salt,
+                mechanism.hash(mechanism.hmac(salted, "Client Key")),
+                mechanism.hmac(salted, "Server Key"));
+    }
+
+    /** Reads what {@link #encoded} wrote; throws {@link IllegalArgumentException}, which does not quote the text. */
+    public static ScramCredential parse(String text) {
+        String[] parts = text.split("[$:]", -1);
+        Optional<ScramMechanism> mechanism = ScramMechanism.named(parts[0]);
+        if (parts.length != 5 || mechanism.isEmpty() || !parts[1].matches("\\d{1,9}")) {
+            throw new IllegalArgumentException(
+                    "a credential is written as SCRAM-SHA-512$ITERATIONS:SALT$STORED_KEY:SERVER_KEY");
+        }
+        Base64.Decoder base64 = Base64.getDecoder();
+        return new ScramCredential(
+                mechanism.get(),
+                Integer.parseInt(parts[1]),
+                base64.decode(parts[2]),
+                base64.decode(parts[3]),
+                base64.decode(parts[4]));
+    }
+
+    /** All of it, in the form of RFC 5803. Keep it secret: passwords can be guessed against it. */
+    public String encoded() {
+        Base64.Encoder base64 = Base64.getEncoder();
+        return mechanism.saslName() + "$" + iterations + ":" + base64.encodeToString(salt) + "$"
+                + base64.encodeToString(storedKey) + ":" + base64.encodeToString(serverKey);
+    }
+
+    /** Whether it was made from this password. A wrong one takes as long as the right one. */
+    public boolean isOf(String password) {
+        return equals(ofSalted(mechanism, iterations, salt, mechanism.salted(password, salt, iterations)));
+    }
+
+    /** The keys depend on all other parts. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ScramCredential that
+                && MessageDigest.isEqual(storedKey, that.storedKey)
+                && MessageDigest.isEqual(serverKey, that.serverKey);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(storedKey);
+    }
+
+    /** Without the keys, as it may be logged. */
+    @Override
+    public String toString() {
+        return mechanism.saslName();
+    }
+}

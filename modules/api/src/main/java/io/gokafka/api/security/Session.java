@@ -1,0 +1,32 @@
+package io.gokafka.api.security;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Who a client has proved to be. Sessions come from {@link Logins}; a transport puts one into the context of each request.
+ *
+ * <p><b>Threading.</b> Safe for use by several threads; nothing waits.
+ */
+public interface Session {
+    /** A client that has not logged in. Rules name it {@code User:ANONYMOUS}. */
+    Session ANONYMOUS = () -> "ANONYMOUS";
+
+    /** The user's name. */
+    String user();
+
+    /** Whether the client has shown the certificate of a broker. */
+    default boolean isBroker() {
+        return false;
+    }
+
+    /** How long it lasts from now, if it ends at a known time. */
+    default Optional<Duration> lifetime() {
+        return Optional.empty();
+    }
+
+    /** Why it has ended, if it has: the user was deleted, the password was changed, or the token has expired. */
+    default Optional<String> ended() {
+        return Optional.empty();
+    }
+}

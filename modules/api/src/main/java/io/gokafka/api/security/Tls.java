@@ -1,0 +1,37 @@
+package io.gokafka.api.security;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+
+/**
+ * A broker's certificate and trust. Both contexts stay the same objects when the files change: new connections get the new certificate.
+ *
+ * @param clients for ports of clients; trusts each certificate of the configured authorities
+ * @param brokers for both ends of connections between brokers; trusts only the certificates of brokers
+ */
+public record Tls(SSLContext clients, SSLContext brokers) {
+    /** The first byte of a connection that begins with a TLS handshake. */
+    public static final int FIRST_BYTE = 22;
+
+    /** An engine for an accepted connection of a client. It asks for no certificate unless it is told to. */
+    public SSLEngine acceptClient() {
+        SSLEngine engine = clients.createSSLEngine();
+        engine.setUseClientMode(false);
+        return engine;
+    }
+
+    /** An engine for an accepted connection that must be a broker's. */
+    public SSLEngine acceptBroker() {
+        SSLEngine engine = brokers.createSSLEngine();
+        engine.setUseClientMode(false);
+        engine.setNeedClientAuth(true);
+        return engine;
+    }
+
+    /** An engine for a connection to another broker. */
+    public SSLEngine connectToBroker() {
+        SSLEngine engine = brokers.createSSLEngine();
+        engine.setUseClientMode(true);
+        return engine;
+    }
+}

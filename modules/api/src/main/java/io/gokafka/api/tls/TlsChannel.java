@@ -1,0 +1,143 @@
+package io.gokafka.api.tls;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.GatheringByteChannel;
+import java.util.Arrays;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSession;
+
+/**
+ * TLS over a blocking channel. Unlike {@code SSLSocket}, it moves many records with one system call, holds 2 KiB of buffers when idle,
+ * and never waits in {@link #close}.
+ *
+ * <p><b>Lifecycle.</b> {@link #handshake} comes first. The end of the channel below is the end of the stream, also without TLS's own
+ * notice, so the protocol above must know where its messages end.
+ *
+ * <p><b>Threading.</b> One thread may read while another writes. Any thread may close.
+ */
+public final class TlsChannel implements ByteChannel, GatheringByteChannel {
+    private final ByteChannel channel;
+    private final SSLEngine engine;
+    private final TlsWriter writer;
+    private final TlsReader reader;
+    private final ReentrantLock reading = new ReentrantLock();
+
+    /** Makes one; nothing is sent yet. */
+    public TlsChannel(ByteChannel channel, SSLEngine engine) {
+        this.channel = channel;
+        this.engine = engine;
+        writer = new TlsWriter(engine, channel);
+        reader = new TlsReader(engine, channel, writer);
+    }
+
+    /**
+     * Shakes hands. It has no time limit: the caller closes the channel when the peer is too slow.
+     *
+     * @throws SSLException when one side refuses the other; the peer is told why
+     */
+    public SSLSession handshake() throws IOException {
+        reading.lock();
+        try {
+            engine.beginHandshake();
+            while (true) {
+                switch (engine.getHandshakeStatus()) {
+                    case NEED_TASK -> reader.runTasks();
+                    case NEED_WRAP -> writer.flush();
+                    case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> reader.readHandshake();
+                    case FINISHED, NOT_HANDSHAKING -> {
+                        return established();
+                    }
+                }
+            }
+        } catch (
+                SSLHandshakeException e) { // not for a peer that speaks no TLS: it would take the alert for a huge size
+            sendAlert(e);
+            throw e;
+        } finally {
+            endReading();
+        }
+    }
+
+    private SSLSession established() throws EOFException {
+        if (engine.isInboundDone() || engine.isOutboundDone()) {
+            throw new EOFException("the peer ended the TLS handshake");
+        }
+        return engine.getSession();
+    }
+
+    private void sendAlert(SSLException reason) {
+        try {
+            writer.flush();
+        } catch (IOException e) {
+            reason.addSuppressed(new IOException("the peer was not told: " + e.getMessage()));
+        }
+    }
+
+    @Override
+    public int read(ByteBuffer target) throws IOException {
+        reading.lock();
+        try {
+            return reader.read(target);
+        } finally {
+            endReading();
+        }
+    }
+
+    /** Writes all that remains. */
+    @Override
+    public int write(ByteBuffer source) throws IOException {
+        return (int) write(new ByteBuffer[] {source});
+    }
+
+    @Override
+    public long write(ByteBuffer[] sources, int offset, int length) throws IOException {
+        return write(Arrays.copyOfRange(sources, offset, offset + length));
+    }
+
+    /** Writes all that remains. */
+    @Override
+    public long write(ByteBuffer[] sources) throws IOException {
+        long count = TlsWriter.remaining(sources);
+        writer.write(sources);
+        return count;
+    }
+
+    /** Tells the peer that nothing more is sent. Blocks as a write does. */
+    public void shutdownOutput() throws IOException {
+        engine.closeOutbound();
+        writer.flush();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return channel.isOpen();
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+        releaseIfClosed();
+    }
+
+    private void endReading() {
+        reading.unlock();
+        releaseIfClosed();
+    }
+
+    /** A thread that still reads does this when it leaves. */
+    private void releaseIfClosed() {
+        if (!channel.isOpen() && reading.tryLock()) {
+            try {
+                reader.release();
+            } finally {
+                reading.unlock();
+            }
+        }
+    }
+}

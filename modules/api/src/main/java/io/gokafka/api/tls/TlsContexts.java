@@ -1,0 +1,60 @@
+package io.gokafka.api.tls;
+
+import io.gokafka.api.config.ConfigException;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/** Makes contexts of keys and certificates. Throws {@link ConfigException} when the JDK refuses them. */
+public final class TlsContexts {
+    private TlsContexts() {}
+
+    /** Trusts the certificates that these authorities have signed. With no authorities, trusts the public ones that the JDK knows. */
+    public static X509TrustManager trust(List<X509Certificate> authorities) {
+        try {
+            KeyStore store = emptyStore();
+            for (X509Certificate authority : authorities) {
+                store.setCertificateEntry("authority-" + store.size(), authority);
+            }
+            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+            factory.init(authorities.isEmpty() ? null : store);
+            return (X509TrustManager) factory.getTrustManagers()[0];
+        } catch (GeneralSecurityException | IOException e) {
+            throw new ConfigException("the authorities' certificates cannot be used: " + e.getMessage());
+        }
+    }
+
+    /** A context that shows a certificate, if there is one, and checks the peer's. */
+    public static SSLContext of(Optional<KeyStore.PrivateKeyEntry> own, X509TrustManager trust) {
+        try {
+            char[] password = {};
+            KeyStore store = emptyStore();
+            if (own.isPresent()) {
+                store.setKeyEntry(
+                        "own", own.get().getPrivateKey(), password, own.get().getCertificateChain());
+            }
+            KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+            keys.init(store, password);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
+            return context;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new ConfigException("the certificate cannot be used: " + e.getMessage());
+        }
+    }
+
+    /** JKS, as the store stays in memory: PKCS#12 would spend a start's time on encrypting the key. */
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        return store;
+    }
+}

@@ -1,0 +1,140 @@
+package io.gokafka.api.tls;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
+
+/** Receives and decrypts. For one thread at a time. */
+final class TlsReader {
+    /** What an idle connection waits with. Most requests without records fit. */
+    private static final int SMALL = 2 << 10;
+
+    private final SSLEngine engine;
+    private final ReadableByteChannel channel;
+    private final TlsWriter writer;
+    private final ByteBuffer small = ByteBuffer.allocate(SMALL);
+    private final ByteBuffer none = ByteBuffer.allocate(0);
+
+    /** Received and not decrypted. */
+    private ByteBuffer records = small;
+
+    /** Decrypted and not read. */
+    private ByteBuffer plain = none;
+
+    TlsReader(SSLEngine engine, ReadableByteChannel channel, TlsWriter writer) {
+        this.engine = engine;
+        this.channel = channel;
+        this.writer = writer;
+        small.limit(0);
+    }
+
+    /** Takes in one record of the handshake. */
+    void readHandshake() throws IOException {
+        ByteBuffer unused = TlsBuffers.take();
+        SSLEngineResult.Status status;
+        try {
+            status = engine.unwrap(records, unused).getStatus();
+        } finally {
+            TlsBuffers.give(unused);
+        }
+        if (status == SSLEngineResult.Status.CLOSED
+                || (status == SSLEngineResult.Status.BUFFER_UNDERFLOW && !receive())) {
+            throw new EOFException("the peer closed the connection during the TLS handshake");
+        }
+    }
+
+    /** Reads what has come, and waits only when that is nothing; -1 at the end. */
+    int read(ByteBuffer target) throws IOException {
+        int start = target.position();
+        while (target.hasRemaining()) {
+            if (plain.hasRemaining()) {
+                movePlain(target);
+            } else if (!decrypt(target)) {
+                if (target.position() > start) {
+                    break;
+                }
+                if (engine.isInboundDone() || !receive()) {
+                    return -1;
+                }
+            }
+        }
+        return target.position() - start;
+    }
+
+    /** Decrypts one record, straight into the target if it fits. False when no whole one is there. */
+    private boolean decrypt(ByteBuffer target) throws IOException {
+        if (!records.hasRemaining()) {
+            return false;
+        }
+        SSLEngineResult result = engine.unwrap(records, target);
+        if (result.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW) {
+            plain = TlsBuffers.take();
+            try {
+                result = engine.unwrap(records, plain);
+            } finally {
+                plain.flip();
+            }
+            movePlain(target);
+        }
+        if (result.getStatus() != SSLEngineResult.Status.OK) {
+            return false;
+        }
+        afterHandshake(result.getHandshakeStatus());
+        return true;
+    }
+
+    private void afterHandshake(SSLEngineResult.HandshakeStatus status) throws IOException {
+        if (status == SSLEngineResult.HandshakeStatus.NEED_WRAP) {
+            writer.answerLater();
+        } else if (status == SSLEngineResult.HandshakeStatus.NEED_TASK) {
+            if (!engine.getSession().getProtocol().equals("TLSv1.3")) {
+                throw new SSLException("renegotiation is refused: it could change who the peer is");
+            }
+            runTasks();
+        }
+    }
+
+    void runTasks() {
+        for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
+            task.run();
+        }
+    }
+
+    private void movePlain(ByteBuffer target) {
+        int count = Math.min(plain.remaining(), target.remaining());
+        target.put(plain.slice(plain.position(), count));
+        plain.position(plain.position() + count);
+        if (!plain.hasRemaining()) {
+            TlsBuffers.give(plain);
+            plain = none;
+        }
+    }
+
+    private boolean receive() throws IOException {
+        if (!records.hasRemaining()) {
+            TlsBuffers.give(records);
+            records = small.clear();
+        } else if (records.capacity() == SMALL) {
+            records = TlsBuffers.take().put(small);
+        } else if (!records.compact().hasRemaining()) {
+            throw new SSLException("a TLS record is too large");
+        }
+        try {
+            return channel.read(records) >= 0;
+        } finally {
+            records.flip();
+        }
+    }
+
+    /** Gives the buffers back, with whatever is unread. */
+    void release() {
+        TlsBuffers.give(records);
+        TlsBuffers.give(plain);
+        records = small.limit(0);
+        plain = none;
+    }
+}

@@ -1,0 +1,149 @@
+package io.gokafka.api.tls;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.security.Tls;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PushbackInputStream;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.Channels;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A socket whose streams are plain at first, and encrypted after a handshake. So one port can serve both. Time-outs, options and
+ * {@link #close} are those of a plain socket.
+ *
+ * <p><b>Threading.</b> One thread sets it up, before the streams are asked for. Then as {@link TlsChannel}.
+ */
+public class TlsSocket extends Socket {
+    private volatile @Nullable TlsChannel tls;
+    private @Nullable PushbackInputStream plain;
+
+    /** An unconnected socket, to connect or to {@linkplain Server accept} with. It uses no proxy. */
+    public TlsSocket() {
+        super(Proxy.NO_PROXY);
+    }
+
+    /** Accepts connections as {@link TlsSocket}s. */
+    public static class Server extends ServerSocket {
+        /** An unbound one. */
+        public Server() throws IOException {}
+
+        @Override
+        public TlsSocket accept() throws IOException {
+            TlsSocket socket = new TlsSocket();
+            implAccept(socket);
+            return socket;
+        }
+    }
+
+    /**
+     * Waits for the peer's first byte, and tells whether a TLS handshake begins with it. The byte is still to be read.
+     *
+     * @throws EOFException when the peer leaves without a word
+     */
+    public final boolean beginsWithTls() throws IOException {
+        int first = plain().read();
+        if (first < 0) {
+            throw new EOFException("the peer sent nothing");
+        }
+        plain().unread(first);
+        return first == Tls.FIRST_BYTE;
+    }
+
+    /** As {@link TlsChannel#handshake}. */
+    public final SSLSession handshake(SSLEngine engine) throws IOException {
+        TlsChannel channel = new TlsChannel(new Streams(plain(), super.getOutputStream()), engine);
+        tls = channel;
+        return channel.handshake();
+    }
+
+    /** The peer's address, as {@code host:port}. */
+    public final String remote() {
+        return new HostPort(getInetAddress().getHostAddress(), getPort()).toString();
+    }
+
+    private PushbackInputStream plain() throws IOException {
+        if (plain == null) {
+            plain = new PushbackInputStream(super.getInputStream());
+        }
+        return plain;
+    }
+
+    @Override
+    public final InputStream getInputStream() throws IOException {
+        TlsChannel channel = tls;
+        return channel == null ? plain() : Channels.newInputStream(channel);
+    }
+
+    @Override
+    public final OutputStream getOutputStream() throws IOException {
+        TlsChannel channel = tls;
+        return channel == null ? super.getOutputStream() : Channels.newOutputStream(channel);
+    }
+
+    @Override
+    public final void shutdownOutput() throws IOException {
+        TlsChannel channel = tls;
+        if (channel != null) {
+            channel.shutdownOutput();
+        }
+        super.shutdownOutput();
+    }
+
+    @Override
+    public final void close() throws IOException {
+        TlsChannel channel = tls;
+        if (channel == null) {
+            super.close();
+        } else {
+            channel.close();
+        }
+    }
+
+    /** The plain streams as a channel for buffers in the heap. The JDK's adapter would move 8 KiB at a time. */
+    private final class Streams implements ByteChannel {
+        private final InputStream in;
+        private final OutputStream out;
+
+        Streams(InputStream in, OutputStream out) {
+            this.in = in;
+            this.out = out;
+        }
+
+        @Override
+        public int read(ByteBuffer target) throws IOException {
+            int from = target.arrayOffset() + target.position();
+            int count = in.read(target.array(), from, target.remaining());
+            target.position(target.position() + Math.max(0, count));
+            return count;
+        }
+
+        @Override
+        public int write(ByteBuffer source) throws IOException {
+            int from = source.arrayOffset() + source.position();
+            int count = source.remaining();
+            out.write(source.array(), from, count);
+            source.position(source.limit());
+            return count;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return !isClosed();
+        }
+
+        @Override
+        public void close() throws IOException {
+            TlsSocket.super.close();
+        }
+    }
+}

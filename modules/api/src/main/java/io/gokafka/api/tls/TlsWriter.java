@@ -1,0 +1,93 @@
+package io.gokafka.api.tls;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
+
+/** Encrypts and sends. Safe for use by several threads. */
+final class TlsWriter {
+    private static final ByteBuffer[] NOTHING = {};
+    private static final int MOST_OWED = 8 << 10;
+
+    private final SSLEngine engine;
+    private final WritableByteChannel channel;
+    private final ReentrantLock sending = new ReentrantLock();
+
+    /** Records that the reader had to make; they go before the next ones. Guarded by this. */
+    private final ByteArrayOutputStream owed = new ByteArrayOutputStream(0);
+
+    TlsWriter(SSLEngine engine, WritableByteChannel channel) {
+        this.engine = engine;
+        this.channel = channel;
+    }
+
+    /** Sends all that remains in the buffers. */
+    void write(ByteBuffer[] sources) throws IOException {
+        sending.lock();
+        ByteBuffer records = TlsBuffers.take();
+        try {
+            do {
+                encrypt(sources, records.clear());
+                records.flip();
+                while (records.hasRemaining()) {
+                    channel.write(records);
+                }
+            } while (remaining(sources) > 0);
+        } finally {
+            TlsBuffers.give(records);
+            sending.unlock();
+        }
+    }
+
+    /** Sends what the engine has of its own: messages of the handshake, or an alert. */
+    void flush() throws IOException {
+        write(NOTHING);
+    }
+
+    private synchronized void encrypt(ByteBuffer[] sources, ByteBuffer records) throws IOException {
+        if (owed.size() > 0) {
+            records.put(owed.toByteArray());
+            owed.reset();
+        }
+        while (true) {
+            SSLEngineResult result = engine.wrap(sources, records);
+            boolean more = remaining(sources) > 0;
+            if (result.bytesProduced() == 0) {
+                if (more && records.position() == 0) {
+                    throw new SocketException("the TLS connection is closed");
+                }
+                return;
+            }
+            if (!more && result.getHandshakeStatus() != SSLEngineResult.HandshakeStatus.NEED_WRAP) {
+                return;
+            }
+        }
+    }
+
+    /**
+     * Makes the answer to a key update, without which the engine reads no more. It is sent with the next data: two readers that waited for
+     * their full sockets would wait for each other.
+     */
+    synchronized void answerLater() throws IOException {
+        ByteBuffer record = ByteBuffer.allocate(TlsBuffers.RECORD);
+        engine.wrap(NOTHING, record);
+        if (owed.size() + record.position() > MOST_OWED) {
+            throw new SSLException("the peer asks for too many key updates");
+        }
+        owed.write(record.array(), 0, record.position());
+    }
+
+    static long remaining(ByteBuffer[] buffers) {
+        long sum = 0;
+        for (ByteBuffer buffer : buffers) {
+            sum += buffer.remaining();
+        }
+        return sum;
+    }
+}

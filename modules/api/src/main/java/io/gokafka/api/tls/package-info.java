@@ -1,0 +1,5 @@
+/** TLS with the JDK's implementation, for plugins and clients: files of keys, contexts, and blocking connections. */
+@NullMarked
+package io.gokafka.api.tls;
+
+import org.jspecify.annotations.NullMarked;

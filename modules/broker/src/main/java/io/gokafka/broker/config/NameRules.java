@@ -1,0 +1,62 @@
+package io.gokafka.broker.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Makes a user's name from a certificate's subject. The first rule that fits decides; when none does, the name is empty. Immutable. */
+record NameRules(List<Rule> rules) implements UnaryOperator<String> {
+    private static final Pattern RULE =
+            Pattern.compile("\\G\\s*(?:DEFAULT|RULE:((?:\\\\.|[^\\\\/])*)/((?:\\\\.|[^\\\\/])*)/([LU]?))\\s*(?:,|$)");
+
+    /** One rule; {@code letters} is L or U for lower or upper case, or empty. */
+    record Rule(Pattern pattern, String replacement, String letters) {}
+
+    static NameRules parse(String text) {
+        List<Rule> rules = new ArrayList<>();
+        Matcher found = RULE.matcher(text);
+        int end = 0;
+        while (found.find()) {
+            rules.add(
+                    found.group(1) == null
+                            ? new Rule(Pattern.compile("(?s).*"), "$0", "")
+                            : checked(new Rule(Pattern.compile(found.group(1)), found.group(2), found.group(3))));
+            end = found.end();
+        }
+        if (rules.isEmpty() || end < text.length()) {
+            throw new IllegalArgumentException(
+                    "'" + text.substring(end) + "' is no rule such as RULE:^CN=([^,]+).*$/$1/");
+        }
+        return new NameRules(List.copyOf(rules));
+    }
+
+    /** A replacement that names a group which is not there would fail only when a client comes. */
+    private static Rule checked(Rule rule) {
+        try {
+            var _ = Pattern.compile(rule.pattern() + "|").matcher("").replaceFirst(rule.replacement());
+            return rule;
+        } catch (IndexOutOfBoundsException e) {
+            throw new IllegalArgumentException("'" + rule.replacement() + "' names a group that its pattern lacks", e);
+        }
+    }
+
+    @Override
+    public String apply(String subject) {
+        for (Rule rule : rules) {
+            Matcher matcher = rule.pattern().matcher(subject);
+            if (matcher.matches()) {
+                StringBuilder name = new StringBuilder();
+                matcher.appendReplacement(name, rule.replacement());
+                return switch (rule.letters()) {
+                    case "L" -> name.toString().toLowerCase(Locale.ROOT);
+                    case "U" -> name.toString().toUpperCase(Locale.ROOT);
+                    default -> name.toString();
+                };
+            }
+        }
+        return "";
+    }
+}

@@ -1,0 +1,113 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.ScramCredential;
+import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
+import io.gokafka.broker.metadata.ClusterRecord.QuotasChanged;
+import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The part of {@link ClusterRecordCodec} for users, rules and quotas. Constants of enums are written by their names. */
+final class SecurityCodec {
+    private SecurityCodec() {}
+
+    static RecordKind write(AclsChanged change, DataOutputStream out) throws IOException {
+        writeRules(change.removed(), out);
+        writeRules(change.added(), out);
+        return RecordKind.ACLS_CHANGED;
+    }
+
+    static AclsChanged readAcls(DataInputStream in) throws IOException {
+        return new AclsChanged(readRules(in), readRules(in));
+    }
+
+    private static void writeRules(List<Acl> acls, DataOutputStream out) throws IOException {
+        out.writeInt(acls.size());
+        for (Acl acl : acls) {
+            out.writeUTF(acl.principal());
+            out.writeUTF(acl.host());
+            out.writeBoolean(acl.allows());
+            out.writeUTF(acl.operation().name());
+            out.writeUTF(acl.type().name());
+            out.writeUTF(acl.name());
+            out.writeBoolean(acl.prefixed());
+        }
+    }
+
+    private static List<Acl> readRules(DataInputStream in) throws IOException {
+        List<Acl> acls = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            acls.add(new Acl(
+                    in.readUTF(),
+                    in.readUTF(),
+                    in.readBoolean(),
+                    Operation.valueOf(in.readUTF()),
+                    ResourceType.valueOf(in.readUTF()),
+                    in.readUTF(),
+                    in.readBoolean()));
+        }
+        return List.copyOf(acls);
+    }
+
+    static RecordKind write(UserChanged change, DataOutputStream out) throws IOException {
+        out.writeUTF(change.name());
+        out.writeInt(change.credentials().size());
+        for (ScramCredential credential : change.credentials()) {
+            out.writeUTF(credential.encoded());
+        }
+        out.writeBoolean(change.isInitial());
+        return RecordKind.USER_CHANGED;
+    }
+
+    static UserChanged readUser(DataInputStream in) throws IOException {
+        String name = in.readUTF();
+        List<ScramCredential> credentials = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            credentials.add(ScramCredential.parse(in.readUTF()));
+        }
+        return new UserChanged(name, List.copyOf(credentials), in.readBoolean());
+    }
+
+    static RecordKind write(QuotasChanged change, DataOutputStream out) throws IOException {
+        writeOptional(change.entity().user(), out);
+        writeOptional(change.entity().clientId(), out);
+        out.writeInt(change.quotas().size());
+        for (Map.Entry<QuotaType, Double> quota : change.quotas().entrySet()) {
+            out.writeUTF(quota.getKey().name());
+            out.writeDouble(quota.getValue());
+        }
+        return RecordKind.QUOTAS_CHANGED;
+    }
+
+    static QuotasChanged readQuotas(DataInputStream in) throws IOException {
+        QuotaEntity entity = new QuotaEntity(readOptional(in), readOptional(in));
+        Map<QuotaType, Double> quotas = new EnumMap<>(QuotaType.class);
+        for (int left = in.readInt(); left > 0; left--) {
+            quotas.put(QuotaType.valueOf(in.readUTF()), in.readDouble());
+        }
+        return new QuotasChanged(entity, Map.copyOf(quotas));
+    }
+
+    /** A boolean, and the text if it is true. */
+    static void writeOptional(Optional<String> text, DataOutputStream out) throws IOException {
+        out.writeBoolean(text.isPresent());
+        if (text.isPresent()) {
+            out.writeUTF(text.get());
+        }
+    }
+
+    static Optional<String> readOptional(DataInputStream in) throws IOException {
+        return in.readBoolean() ? Optional.of(in.readUTF()) : Optional.empty();
+    }
+}

@@ -1,0 +1,155 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.request.AlterAcls;
+import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.AlterUser;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.ScramCredential;
+import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.api.security.Session;
+import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
+import io.gokafka.broker.metadata.ClusterRecord.QuotasChanged;
+import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
+import io.gokafka.broker.security.access.Hosts;
+import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What changes of users, rules and quotas come to. Pure. The bounds keep the metadata, which each broker has in memory, small. */
+final class SecurityDecisions {
+    private static final int MAX_ENTRIES = 100_000;
+    private static final int MAX_AT_ONCE = 10_000;
+    private static final int MAX_NAME = 255;
+
+    private SecurityDecisions() {}
+
+    static Decision<AlterAcls.Result> alter(ClusterState state, AlterAcls request) {
+        state.level().require(FeatureLevel.SECURITY, "rules");
+        request.add().forEach(SecurityDecisions::check);
+        checkAtOnce(request.add().size() + request.remove().size());
+        List<Acl> all = state.view().security().acls();
+        List<Acl> removed = all.stream()
+                .filter(acl -> request.remove().stream().anyMatch(filter -> filter.selects(acl)))
+                .toList();
+        checkAtOnce(removed.size());
+        checkRoom(all.size() - removed.size() + request.add().size(), "rules");
+        boolean unchanged = removed.isEmpty() && request.add().isEmpty();
+        return ClusterDecisions.decision(
+                unchanged ? List.of() : List.of(new AclsChanged(removed, request.add())),
+                new AlterAcls.Result(removed));
+    }
+
+    private static void check(Acl acl) {
+        if (!acl.principal().startsWith(Acl.USER)) {
+            throw invalid(
+                    "'" + Printable.text(acl.principal()) + "' is no principal: write User:NAME, or User:* for all");
+        }
+        checkName("a user's name", acl.principal().substring(Acl.USER.length()));
+        checkName("a resource's name", acl.name());
+        checkName("a host", acl.host());
+        if (acl.type() == ResourceType.CLUSTER && !acl.covers(ResourceType.CLUSTER_NAME)) {
+            throw invalid("the name of the cluster in a rule is " + ResourceType.CLUSTER_NAME);
+        }
+        if (!Hosts.isValid(acl.host())) {
+            throw invalid(
+                    "'" + acl.host() + "' is no host for a rule: write an IP address, a range as 10.0.0.0/8, or *");
+        }
+    }
+
+    /** {@code initial} are the user's credentials in the file of initial users. */
+    static Decision<AlterUser.Result> alter(ClusterState state, AlterUser request, List<ScramCredential> initial) {
+        state.level().require(FeatureLevel.SECURITY, "users");
+        String name = request.name();
+        checkName("a user's name", name);
+        if (name.equals(Acl.ANY) || name.equals(Session.ANONYMOUS.user())) {
+            throw invalid("the name '" + name + "' has a meaning of its own in rules: choose another");
+        }
+        Map<String, List<ScramCredential>> users = state.view().security().users();
+        Map<ScramMechanism, ScramCredential> credentials = new EnumMap<>(ScramMechanism.class);
+        users.getOrDefault(name, initial).forEach(each -> credentials.put(each.mechanism(), each));
+        checkExistence(request, credentials.keySet());
+        checkRoom(users.size() + (users.containsKey(name) ? 0 : 1), "users");
+        request.remove().forEach(credentials::remove);
+        request.set().forEach(each -> credentials.put(each.mechanism(), each));
+        return ClusterDecisions.decision(
+                List.of(new UserChanged(name, List.copyOf(credentials.values()), !initial.isEmpty())),
+                new AlterUser.Result());
+    }
+
+    private static void checkExistence(AlterUser request, Set<ScramMechanism> present) {
+        String user = "user '" + request.name() + "'";
+        if (present.isEmpty() && request.exists().orElse(!request.remove().isEmpty())) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_USER, "there is no " + user + ": gokafka users list shows all");
+        }
+        if (!present.isEmpty() && !request.exists().orElse(true)) {
+            throw new RequestException(
+                    ErrorCode.USER_EXISTS, user + " exists: gokafka users password changes its password");
+        }
+        if (!request.remove().isEmpty() && Collections.disjoint(present, request.remove())) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_USER,
+                    user + " has no credential for "
+                            + request.remove().getFirst().saslName());
+        }
+    }
+
+    static Decision<AlterQuotas.Result> alter(ClusterState state, AlterQuotas request) {
+        state.level().require(FeatureLevel.SECURITY, "quotas");
+        QuotaEntity entity = request.entity();
+        if (entity.user().isEmpty() && entity.clientId().isEmpty()) {
+            throw invalid("a quota is for a user, a client id, or both: name one");
+        }
+        Stream.concat(entity.user().stream(), entity.clientId().stream())
+                .filter(name -> !name.equals(QuotaEntity.DEFAULT))
+                .forEach(name -> checkName("a name in a quota", name));
+        request.set().forEach((type, limit) -> {
+            if (!Double.isFinite(limit) || limit <= 0) {
+                throw invalid(type.key() + " is " + limit + ": it must be more than 0");
+            }
+        });
+        Map<QuotaEntity, Map<QuotaType, Double>> all = state.view().security().quotas();
+        checkRoom(all.size() + (all.containsKey(entity) ? 0 : 1), "quotas");
+        Map<QuotaType, Double> quotas = new HashMap<>(all.getOrDefault(entity, Map.of()));
+        request.remove().forEach(quotas::remove);
+        quotas.putAll(request.set());
+        return ClusterDecisions.decision(
+                request.validateOnly() ? List.of() : List.of(new QuotasChanged(entity, quotas)),
+                new AlterQuotas.Result());
+    }
+
+    private static void checkName(String what, String name) {
+        if (name.isEmpty() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
+            throw invalid(what + " has 1 to " + MAX_NAME + " characters and no control character, unlike '"
+                    + Printable.text(name) + "'");
+        }
+    }
+
+    private static void checkAtOnce(int rules) {
+        if (rules > MAX_AT_ONCE) {
+            throw invalid("this changes " + rules + " rules: at most " + MAX_AT_ONCE + " are allowed at once");
+        }
+    }
+
+    private static void checkRoom(int entries, String what) {
+        if (entries > MAX_ENTRIES) {
+            throw invalid("a cluster has at most " + MAX_ENTRIES + " " + what + ": remove those that are not needed");
+        }
+    }
+
+    private static RequestException invalid(String message) {
+        return new RequestException(ErrorCode.INVALID_REQUEST, message);
+    }
+}

@@ -1,0 +1,77 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.security.ScramCredential;
+import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
+import io.gokafka.broker.metadata.ClusterRecord.QuotasChanged;
+import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Users, rules and quotas in the cluster's metadata. For the thread of its {@link ClusterState}. */
+final class SecurityState {
+    private final Set<Acl> acls = new LinkedHashSet<>();
+    private final Map<String, List<ScramCredential>> users = new HashMap<>();
+    private final Map<QuotaEntity, Map<QuotaType, Double>> quotas = new HashMap<>();
+    private @Nullable SecurityImage published;
+
+    void apply(AclsChanged change) {
+        published = null;
+        change.removed().forEach(acls::remove);
+        acls.addAll(change.added());
+    }
+
+    void apply(UserChanged change) {
+        published = null;
+        if (change.credentials().isEmpty() && !change.isInitial()) {
+            users.remove(change.name());
+        } else {
+            users.put(change.name(), change.credentials());
+        }
+    }
+
+    void apply(QuotasChanged change) {
+        published = null;
+        if (change.quotas().isEmpty()) {
+            quotas.remove(change.entity());
+        } else {
+            quotas.put(change.entity(), change.quotas());
+        }
+    }
+
+    void clear() {
+        published = null;
+        acls.clear();
+        users.clear();
+        quotas.clear();
+    }
+
+    SecurityImage view() {
+        if (published == null) {
+            published = new SecurityImage(
+                    List.copyOf(acls),
+                    Collections.unmodifiableMap(new HashMap<>(users)),
+                    Collections.unmodifiableMap(new HashMap<>(quotas)));
+        }
+        return published;
+    }
+
+    /** The records that lead to this; none while nothing is set, as earlier versions could not read them. */
+    List<ClusterRecord> records() {
+        List<ClusterRecord> records = new ArrayList<>();
+        if (!acls.isEmpty()) {
+            records.add(new AclsChanged(List.of(), List.copyOf(acls)));
+        }
+        users.forEach((name, credentials) -> records.add(new UserChanged(name, credentials, credentials.isEmpty())));
+        quotas.forEach((entity, limits) -> records.add(new QuotasChanged(entity, limits)));
+        return records;
+    }
+}

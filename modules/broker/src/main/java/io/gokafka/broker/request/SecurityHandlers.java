@@ -1,0 +1,151 @@
+package io.gokafka.broker.request;
+
+import io.gokafka.api.request.AlterAcls;
+import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.AlterUser;
+import io.gokafka.api.request.CheckAccess;
+import io.gokafka.api.request.DescribeAcls;
+import io.gokafka.api.request.DescribeQuotas;
+import io.gokafka.api.request.DescribeUsers;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.security.ScramCredential;
+import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.peer.MetadataLeader;
+import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.security.access.Authorizer;
+import io.gokafka.broker.security.access.Hosts;
+import io.gokafka.broker.security.login.Users;
+import io.gokafka.broker.state.FeatureLevel;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The handlers of users, rules and quotas. A change is answered when this broker has heard of it. */
+final class SecurityHandlers {
+    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
+
+    /** A new cluster raises its level within moments of its start. */
+    private static final Duration LEVEL_WITHIN = Duration.ofSeconds(3);
+
+    private static final String OFF =
+            "this broker runs with security=off, so every client may do everything; 'gokafka secure init' sets security up";
+
+    private final ClusterMetadata metadata;
+    private final MetadataLeader leader;
+    private final Users users;
+    private final Authorizer authorizer;
+
+    SecurityHandlers(ClusterMetadata metadata, MetadataLeader leader, BrokerSecurity security) {
+        this.metadata = metadata;
+        this.leader = leader;
+        this.users = security.users();
+        this.authorizer = security.authorizer();
+    }
+
+    void addTo(RequestRouter router) {
+        router.addBlocking(AlterAcls.class, this::alterAcls);
+        router.addBlocking(DescribeAcls.class, (request, _) -> acls(request));
+        router.addBlocking(CheckAccess.class, (request, _) -> explain(request));
+        router.addBlocking(AlterUser.class, this::alterUser);
+        router.addBlocking(
+                DescribeUsers.class,
+                (_, _) -> new DescribeUsers.Result(
+                        users.names().stream().map(this::user).toList()));
+        router.addBlocking(AlterQuotas.class, this::alterQuotas);
+        router.addBlocking(
+                DescribeQuotas.class,
+                (_, _) -> new DescribeQuotas.Result(metadata.image().security().quotas()));
+    }
+
+    private AlterAcls.Result alterAcls(AlterAcls request, RequestContext context) throws InterruptedException {
+        checkOn(ErrorCode.SECURITY_DISABLED);
+        checkLevel("rules");
+        AlterAcls.Result result = leader.apply(request, () -> metadata.alterAcls(request), context);
+        Set<Acl> gone = new HashSet<>(result.removed());
+        request.add().forEach(gone::remove);
+        metadata.await(
+                image -> {
+                    Set<Acl> now = new HashSet<>(image.security().acls());
+                    return now.containsAll(request.add()) && Collections.disjoint(now, gone);
+                },
+                SEEN_WITHIN);
+        return result;
+    }
+
+    private DescribeAcls.Result acls(DescribeAcls request) {
+        checkOn(ErrorCode.SECURITY_DISABLED);
+        return new DescribeAcls.Result(metadata.image().security().acls().stream()
+                .filter(request.filter()::selects)
+                .toList());
+    }
+
+    private CheckAccess.Result explain(CheckAccess request) {
+        checkOn(ErrorCode.SECURITY_DISABLED);
+        if (!Hosts.isValid(request.host()) || request.host().contains("/")) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST, "'" + Printable.text(request.host()) + "' is no IP address");
+        }
+        return authorizer.explain(request);
+    }
+
+    private AlterUser.Result alterUser(AlterUser request, RequestContext context) throws InterruptedException {
+        checkOn(request.set().isEmpty() ? ErrorCode.UNKNOWN_USER : ErrorCode.UNSUPPORTED);
+        checkLevel("users");
+        AlterUser.Result result =
+                leader.apply(request, () -> metadata.alterUser(request, users.initial(request.name())), context);
+        metadata.await(
+                _ -> {
+                    List<ScramCredential> now = users.credentials(request.name());
+                    return request.set().isEmpty()
+                            ? now.stream().noneMatch(each -> request.remove().contains(each.mechanism()))
+                            : now.containsAll(request.set());
+                },
+                SEEN_WITHIN);
+        return result;
+    }
+
+    private DescribeUsers.User user(String name) {
+        Map<ScramMechanism, Integer> iterations = new EnumMap<>(ScramMechanism.class);
+        users.credentials(name).forEach(each -> iterations.put(each.mechanism(), each.iterations()));
+        return new DescribeUsers.User(name, iterations, authorizer.isSuper(name));
+    }
+
+    private AlterQuotas.Result alterQuotas(AlterQuotas request, RequestContext context) throws InterruptedException {
+        checkLevel("quotas");
+        AlterQuotas.Result result = leader.apply(request, () -> metadata.alterQuotas(request), context);
+        metadata.await(
+                image -> request.validateOnly()
+                        || isSeen(request, image.security().quotas().getOrDefault(request.entity(), Map.of())),
+                SEEN_WITHIN);
+        return result;
+    }
+
+    private static boolean isSeen(AlterQuotas change, Map<QuotaType, Double> now) {
+        return Stream.concat(change.set().keySet().stream(), change.remove().stream())
+                .allMatch(type -> Objects.equals(now.get(type), change.set().get(type)));
+    }
+
+    private void checkOn(ErrorCode otherwise) {
+        if (authorizer.mode() == SecurityMode.OFF) {
+            throw new RequestException(otherwise, OFF);
+        }
+    }
+
+    private void checkLevel(String what) throws InterruptedException {
+        metadata.await(image -> image.level().includes(FeatureLevel.SECURITY), LEVEL_WITHIN);
+        metadata.image().level().require(FeatureLevel.SECURITY, what);
+    }
+}

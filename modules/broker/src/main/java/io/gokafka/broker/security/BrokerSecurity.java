@@ -1,0 +1,183 @@
+package io.gokafka.broker.security;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.BrokerProof;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.AddressLimit;
+import io.gokafka.api.security.Rights;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.api.security.Tls;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.config.BrokerConfig;
+import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.security.access.Authorizer;
+import io.gokafka.broker.security.access.GuardedRequests;
+import io.gokafka.broker.security.audit.Audit;
+import io.gokafka.broker.security.audit.AuditFile;
+import io.gokafka.broker.security.login.BrokerLogins;
+import io.gokafka.broker.security.login.Users;
+import io.gokafka.broker.security.quota.AddressCounts;
+import io.gokafka.broker.security.quota.ClientQuotas;
+import io.gokafka.broker.security.tls.Certificates;
+import io.gokafka.broker.thread.Worker;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * A broker's security, put together from its settings. It is made before the listeners, and learns of the metadata later.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+public final class BrokerSecurity implements AutoCloseable {
+    private static final Duration RELOAD = Duration.ofSeconds(2);
+    private static final Duration AUDIT_FLUSH = Duration.ofMillis(200);
+
+    private final BrokerId self;
+    private final boolean autoCreate;
+    private final Optional<Certificates> certificates;
+    private final Optional<AuditFile> auditFile;
+    private final Audit audit;
+    private final Users users;
+    private final Authorizer authorizer;
+    private final ClientQuotas quotas;
+    private final Security ports;
+    private final OpenPorts openPorts = new OpenPorts();
+    private final List<Worker> workers = new ArrayList<>();
+    private volatile Supplier<ClusterImage> image = () -> ClusterImage.EMPTY;
+
+    /**
+     * Reads the files; throws {@link ConfigException} when one of them, or a setting, cannot be used.
+     *
+     * @param isOpen whether the broker serves requests
+     */
+    public BrokerSecurity(Settings settings, BooleanSupplier isOpen, InstantSource clock) {
+        BrokerConfig config = BrokerConfig.from(settings);
+        SecurityMode mode = mode(settings);
+        boolean isOn = mode != SecurityMode.OFF;
+        self = config.id();
+        autoCreate = config.topics().autoCreate();
+        boolean hasTls = mode.connectsByTls()
+                || (isOn && settings.get(SecurityKeys.CERTIFICATE).isPresent());
+        certificates = hasTls ? Optional.of(new Certificates(settings, clock)) : Optional.empty();
+        users = new Users(
+                settings.get(SecurityKeys.INITIAL_USERS).map(Users::read).orElse(Map.of()), () -> image.get());
+        auditFile = settings.get(SecurityKeys.AUDIT_LOG)
+                .map(file ->
+                        new AuditFile(config.dataDirectory().resolve(file), settings.get(SecurityKeys.AUDIT_FORMAT)));
+        audit = new Audit(auditFile, clock);
+        authorizer = new Authorizer(
+                mode,
+                settings.get(SecurityKeys.SUPER_USERS),
+                () -> image.get().security().acls(),
+                audit);
+        quotas = new ClientQuotas(
+                () -> image.get().security().quotas(),
+                client -> client.session().isBroker() || (mode != SecurityMode.REQUIRED && isPeer(client)),
+                System::nanoTime);
+        int perAddress = settings.get(SecurityKeys.CONNECTIONS_PER_ADDRESS);
+        ports = new Security(
+                mode,
+                certificates.map(Certificates::tls),
+                isOn
+                        ? Optional.of(new BrokerLogins(settings, users, this::isOfBroker, isOpen, audit, clock))
+                        : Optional.empty(),
+                isOn ? authorizer : Rights.ALL,
+                quotas,
+                perAddress == 0 ? AddressLimit.NONE : new AddressCounts(perAddress, audit));
+        certificates.ifPresent(files -> workers.add(Worker.start("tls-files", RELOAD, files::reload)));
+        auditFile.ifPresent(file -> workers.add(Worker.start("audit-log", AUDIT_FLUSH, file::flush)));
+    }
+
+    /** An operator who names a certificate believes the broker to be secured. */
+    private static SecurityMode mode(Settings settings) {
+        if (!settings.isSet(SecurityKeys.MODE)
+                && settings.get(SecurityKeys.CERTIFICATE).isPresent()) {
+            throw new ConfigException(
+                    "setting 'tls-certificate-file' has no effect without 'security': set it to required, or to allowed in a running cluster");
+        }
+        return settings.get(SecurityKeys.MODE);
+    }
+
+    /** Takes users, rules and quotas from there. */
+    public void follow(Supplier<ClusterImage> metadata) {
+        image = metadata;
+    }
+
+    /** What listeners are given. */
+    public Security ports() {
+        return ports;
+    }
+
+    /** A broker behind the rules. With security and the audit log off there is nothing to check, and it is the broker itself. */
+    public Requests guard(Requests broker, TopicDirectory topics) {
+        return ports.mode() == SecurityMode.OFF && !audit.isOn()
+                ? broker
+                : new GuardedRequests(broker, authorizer, topics, autoCreate, this::isPeer);
+    }
+
+    /** The TLS that this broker connects to the others with; empty when it connects in plain. */
+    public Optional<Tls> toPeers() {
+        return ports.tls().filter(_ -> ports.mode().connectsByTls());
+    }
+
+    /** The users that have passwords. */
+    public Users users() {
+        return users;
+    }
+
+    /** Who has which right. */
+    public Authorizer authorizer() {
+        return authorizer;
+    }
+
+    /** How much clients may do. */
+    public ClientQuotas quotas() {
+        return quotas;
+    }
+
+    /** The ports that other machines reach without TLS. */
+    public OpenPorts openPorts() {
+        return openPorts;
+    }
+
+    /** When the broker's certificate expires, if it has one. */
+    public Optional<Instant> certificateExpiry() {
+        return certificates.map(Certificates::expiry);
+    }
+
+    /** See {@link Audit#refusals}. */
+    public long refusals() {
+        return audit.refusals();
+    }
+
+    private boolean isOfBroker(X509Certificate certificate) {
+        return certificates.filter(files -> files.isOfBroker(certificate)).isPresent();
+    }
+
+    private boolean isPeer(RequestContext context) {
+        return !context.proof().equals(BrokerProof.NONE)
+                && image.get()
+                        .secret()
+                        .filter(secret -> secret.proofFor(self).equals(context.proof()))
+                        .isPresent();
+    }
+
+    @Override
+    public void close() {
+        workers.forEach(Worker::close);
+        auditFile.ifPresent(AuditFile::close);
+    }
+}

@@ -1,0 +1,50 @@
+package io.gokafka.broker.security;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.security.SecurityMode;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The ports at which other machines reach the broker without TLS. Safe for use by several threads. */
+public final class OpenPorts {
+    private static final System.Logger LOG = System.getLogger(OpenPorts.class.getName());
+
+    private final List<String> open = new CopyOnWriteArrayList<>();
+
+    /** Notes a port that takes plain connections, unless it is on loopback. */
+    public void add(String name, HostPort address) {
+        if (!address.isLoopback()) {
+            open.add(name + " " + address);
+        }
+    }
+
+    /** Each as {@code name host:port}. */
+    public List<String> all() {
+        return List.copyOf(open);
+    }
+
+    /**
+     * Warns of them.
+     *
+     * @throws ConfigException when there are any though security is required
+     */
+    public void judge(SecurityMode mode) {
+        if (open.isEmpty()) {
+            return;
+        }
+        String ports = String.join(", ", open);
+        if (mode == SecurityMode.REQUIRED) {
+            throw new ConfigException("security=required, but other machines would reach " + ports
+                    + " without TLS: make that SASL_SSL or SSL, or bind it to 127.0.0.1");
+        }
+        LOG.log(
+                Level.WARNING,
+                "open to everyone who reaches this machine, without TLS or a login: {0}. {1}; see docs/security.md",
+                ports,
+                mode == SecurityMode.OFF
+                        ? "Secure it by: gokafka secure init --hosts HOST,..."
+                        : "Close it by security=required");
+    }
+}

@@ -1,0 +1,97 @@
+package io.gokafka.broker.security.access;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.api.security.SecurityMode;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One client with one request. A method that needs a right throws {@link RequestException} when the client lacks it, and returns this.
+ *
+ * @param kind the kind of request, for the audit log
+ * @param broker gets what is allowed
+ */
+record Asker(RequestContext client, String kind, Authorizer authorizer, Requests broker) {
+    boolean has(Right right) {
+        return authorizer.has(client, right);
+    }
+
+    boolean sees(String topic) {
+        return has(Right.topic(Operation.DESCRIBE, topic));
+    }
+
+    /** For a part of a request that can fail alone. */
+    Optional<Failure> check(Right right) {
+        return authorizer.check(client, right, kind);
+    }
+
+    /** The refusals of those partitions on whose topics the client lacks a right. */
+    Map<TopicPartition, Failure> check(Operation operation, Collection<TopicPartition> partitions) {
+        Map<TopicPartition, Failure> refused = new HashMap<>();
+        partitions.forEach(
+                each -> check(Right.topic(operation, each.topic())).ifPresent(why -> refused.put(each, why)));
+        return refused;
+    }
+
+    Asker needs(Right right) {
+        Optional<Failure> refusal = check(right);
+        if (refusal.isPresent()) {
+            throw refusal.get().toException();
+        }
+        return this;
+    }
+
+    /** Needs a right for a change, which is written down each time. */
+    Asker changes(Right right, String detail) {
+        authorizer.requireForChange(client, right, kind, List.of(detail));
+        return this;
+    }
+
+    /** What a client without a login left among the users and rules would stay when security becomes required. */
+    Asker changesSecurity(List<String> parts) {
+        Right right = Right.cluster(Operation.ALTER);
+        if (authorizer.mode() != SecurityMode.OFF && authorizer.isUnchecked(client)) {
+            throw refusal(
+                    right, "only an administrator who has logged in may change users and rules: add --command-config");
+        }
+        authorizer.requireForChange(client, right, kind, parts);
+        return this;
+    }
+
+    /** No rule allows this. */
+    Asker mustBeBroker() {
+        if (!client.session().isBroker() && !authorizer.isUnchecked(client)) {
+            throw refusal(
+                    Right.cluster(Operation.CLUSTER_ACTION),
+                    "only brokers may ask this, and they prove it by their certificate; see tls-broker-subjects");
+        }
+        return this;
+    }
+
+    /** Logs a refusal, and tells the client this instead of the right that it lacks. */
+    RequestException refusal(Right right, String message) {
+        return new RequestException(
+                authorizer.refuse(client, right, kind, message).code(), message);
+    }
+
+    /** The first right if the client has it, else the second. */
+    Right either(Right first, Right second) {
+        return has(first) ? first : second;
+    }
+
+    <R extends Response> CompletableFuture<R> ask(Request<R> request) {
+        return broker.submit(request, client);
+    }
+}

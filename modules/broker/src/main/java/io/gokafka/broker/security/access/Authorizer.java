@@ -1,0 +1,154 @@
+package io.gokafka.broker.security.access;
+
+import io.gokafka.api.request.CheckAccess;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.Right;
+import io.gokafka.api.security.Rights;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.api.security.Session;
+import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.security.audit.Audit;
+import io.gokafka.broker.security.audit.AuditEvent;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Who has which right. Brokers and super users have all. So have clients without a login until security is required, as they had before it
+ * was switched on. For all others the rules decide, and what no rule allows is denied.
+ */
+public final class Authorizer implements Rights {
+    private final SecurityMode mode;
+    private final Set<String> superUsers;
+    private final Supplier<List<Acl>> acls;
+    private final Audit audit;
+    private volatile AclIndex index = new AclIndex(List.of());
+
+    /** Makes one that follows the rules as they change. */
+    public Authorizer(SecurityMode mode, Set<String> superUsers, Supplier<List<Acl>> acls, Audit audit) {
+        this.mode = mode;
+        this.superUsers = superUsers;
+        this.acls = acls;
+        this.audit = audit;
+    }
+
+    /** How far security is on. */
+    public SecurityMode mode() {
+        return mode;
+    }
+
+    /** Whether a user may do everything. */
+    public boolean isSuper(String user) {
+        return superUsers.contains(user);
+    }
+
+    /** Whether a client has no login, and needs none. */
+    boolean isUnchecked(RequestContext client) {
+        return mode != SecurityMode.REQUIRED && client.session().equals(Session.ANONYMOUS);
+    }
+
+    private boolean hasAll(RequestContext client) {
+        return isUnchecked(client)
+                || client.session().isBroker()
+                || isSuper(client.session().user());
+    }
+
+    @Override
+    public boolean has(RequestContext client, Right right) {
+        return hasAll(client)
+                || index().deciding(client.session().user(), Hosts.of(client.remote()), right)
+                        .filter(Acl::allows)
+                        .isPresent();
+    }
+
+    boolean writesSomeTopic(RequestContext client) {
+        return hasAll(client) || index().writesSomeTopic(client.session().user(), Hosts.of(client.remote()));
+    }
+
+    @Override
+    public Optional<Failure> check(RequestContext client, Right right, String request) {
+        if (!has(client, right)) {
+            return Optional.of(refuse(client, right, request, ""));
+        }
+        if (audit.isOn()) {
+            audit.repeated(event(true, client, right, request, ""));
+        }
+        return Optional.empty();
+    }
+
+    /** Checks the right for a change, and writes each of its parts down. */
+    void requireForChange(RequestContext client, Right right, String request, List<String> parts) {
+        if (!has(client, right)) {
+            throw refuse(client, right, request, parts.isEmpty() ? "" : parts.getFirst())
+                    .toException();
+        }
+        parts.forEach(part -> audit.change(event(true, client, right, request, part)));
+    }
+
+    /** Logs a refusal. The client's message is the same whether the resource exists or not, and names no rule. */
+    Failure refuse(RequestContext client, Right right, String request, String detail) {
+        audit.refused(event(false, client, right, request, detail));
+        ErrorCode code = switch (right.type()) {
+            case TOPIC -> ErrorCode.TOPIC_DENIED;
+            case GROUP -> ErrorCode.GROUP_DENIED;
+            case CLUSTER -> ErrorCode.CLUSTER_DENIED;
+            case TRANSACTIONAL_ID -> ErrorCode.TRANSACTIONAL_ID_DENIED;
+        };
+        return Failure.of(
+                code,
+                Printable.message("user '" + client.session().user() + "' lacks the right " + right
+                        + "; an administrator gives it by 'gokafka acls allow'"));
+    }
+
+    /** The verdict with its reason, for an administrator. */
+    public CheckAccess.Result explain(CheckAccess question) {
+        if (isSuper(question.user())) {
+            return new CheckAccess.Result(true, "the user is among super-users");
+        }
+        if (mode != SecurityMode.REQUIRED && question.user().equals(Session.ANONYMOUS.user())) {
+            return new CheckAccess.Result(true, "clients without a login have all rights until security=required");
+        }
+        Right right = question.right();
+        Optional<Acl> deciding = index().deciding(question.user(), question.host(), right);
+        if (right.type() == ResourceType.TOPIC && right.operation() == Operation.CREATE) {
+            Optional<Acl> onCluster = index().deciding(
+                            question.user(), question.host(), Right.cluster(Operation.CREATE))
+                    .filter(Acl::allows);
+            deciding = onCluster.isPresent() ? onCluster : deciding;
+        }
+        return deciding.map(acl -> new CheckAccess.Result(acl.allows(), "by the rule: " + acl))
+                .orElseGet(() -> new CheckAccess.Result(
+                        false, "this rule is missing: allow " + Acl.USER + question.user() + " " + right));
+    }
+
+    private static AuditEvent event(
+            boolean allowed, RequestContext client, Right right, String request, String detail) {
+        return new AuditEvent(
+                allowed,
+                client.session().user(),
+                Hosts.of(client.remote()),
+                client.clientId(),
+                request,
+                Optional.of(right),
+                detail);
+    }
+
+    private AclIndex index() {
+        AclIndex known = index;
+        return known.isOf(acls.get()) ? known : rebuilt();
+    }
+
+    private synchronized AclIndex rebuilt() {
+        List<Acl> now = acls.get();
+        if (!index.isOf(now)) {
+            index = new AclIndex(now);
+        }
+        return index;
+    }
+}

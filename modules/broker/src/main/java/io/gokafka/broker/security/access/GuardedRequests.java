@@ -1,0 +1,86 @@
+package io.gokafka.broker.security.access;
+
+import io.gokafka.api.request.BrokerProof;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Feature;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.security.Session;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.peer.Peers;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/** The broker behind its rules. Every request of every port passes here. */
+public final class GuardedRequests implements Requests {
+    private final Requests broker;
+    private final Authorizer authorizer;
+    private final RequestRules rules;
+    private final Predicate<RequestContext> isPeer;
+
+    /**
+     * Guards a broker.
+     *
+     * @param autoCreate whether first use creates a topic
+     * @param isPeer whether a request has the proof of another broker
+     */
+    public GuardedRequests(
+            Requests broker,
+            Authorizer authorizer,
+            TopicDirectory topics,
+            boolean autoCreate,
+            Predicate<RequestContext> isPeer) {
+        this.broker = broker;
+        this.authorizer = authorizer;
+        this.rules = new RequestRules(new TopicRules(topics, autoCreate));
+        this.isPeer = isPeer;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // each rule answers with the result of its request
+    public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+        boolean mayBeBroker = context.session().isBroker() || authorizer.isUnchecked(context);
+        if (mayBeBroker && isPeer.test(context)) {
+            return broker.submit(
+                    request, context); // the broker that the client asked has checked it, and written it down
+        }
+        try {
+            checkState(context.session());
+            RequestContext client = mayBeBroker ? context : asClient(context);
+            return (CompletableFuture<R>)
+                    rules.apply(request, new Asker(client, request.getClass().getSimpleName(), authorizer, broker));
+        } catch (RequestException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** A broker that starts has old rules, and clients give up for good after a refusal. */
+    private void checkState(Session session) {
+        if (!broker.isOpen()) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is starting up or shutting down; try again");
+        }
+        session.ended().ifPresent(why -> {
+            throw new RequestException(ErrorCode.SESSION_ENDED, "the session has ended: " + why);
+        });
+    }
+
+    /** Without what handlers know brokers by. A proof may have been overheard before TLS was switched on. */
+    private static RequestContext asClient(RequestContext context) {
+        String id = context.clientId().equals(Peers.CLIENT_ID) ? Peers.CLIENT_ID + " (a client)" : context.clientId();
+        return new RequestContext(id, context.remote(), BrokerProof.NONE, context.session());
+    }
+
+    @Override
+    public List<Feature> features() {
+        return broker.features();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return broker.isOpen();
+    }
+}

@@ -1,0 +1,56 @@
+package io.gokafka.broker.security.login;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Session;
+import io.gokafka.broker.security.access.Hosts;
+import io.gokafka.broker.security.audit.Audit;
+import io.gokafka.broker.security.audit.AuditEvent;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** One login of one client: slows it down if need be, and logs its outcome. For one thread. */
+record Attempt(String mechanism, String remote, Slowdown slowdown, Audit audit) {
+    /** Checks a password; {@code check} throws {@link Refusal}. */
+    Session byPassword(String user, Supplier<Session> check) throws InterruptedException {
+        String host = Hosts.of(remote);
+        Thread.sleep(slowdown.turn(host, user)
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.OVERLOADED,
+                        "too many logins of this user have failed from this address; try again later")));
+        try {
+            Session session = check.get();
+            slowdown.succeeded(host, user);
+            return allowed(session);
+        } catch (Refusal e) {
+            Thread.sleep(slowdown.failed(host, user));
+            throw refused(user, e);
+        }
+    }
+
+    /** Checks what cannot be guessed. */
+    Session byProof(Supplier<Session> check) {
+        try {
+            return allowed(check.get());
+        } catch (Refusal e) {
+            throw refused("", e);
+        }
+    }
+
+    /** The message is not quoted: it may have a password. */
+    RequestException malformed() {
+        return refused("", new Refusal("the login is no well-formed " + mechanism));
+    }
+
+    private Session allowed(Session session) {
+        audit.repeated(
+                new AuditEvent(true, session.user(), Hosts.of(remote), "", "Login", Optional.empty(), mechanism));
+        return session;
+    }
+
+    RequestException refused(String user, Refusal refusal) {
+        audit.refused(new AuditEvent(
+                false, user, Hosts.of(remote), "", "Login", Optional.empty(), mechanism + ": " + refusal.reason()));
+        return new RequestException(ErrorCode.UNAUTHENTICATED, "the login has failed: " + refusal.getMessage());
+    }
+}

@@ -1,0 +1,186 @@
+package io.gokafka.broker.security.login;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Logins;
+import io.gokafka.api.security.SaslExchange;
+import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.api.security.Session;
+import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.security.access.Hosts;
+import io.gokafka.broker.security.audit.Audit;
+import io.gokafka.broker.security.audit.AuditEvent;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
+/** The broker's {@link Logins}: reads what a client has sent, and hands it to the check for its kind. */
+public final class BrokerLogins implements Logins {
+    private static final String PLAIN = "PLAIN";
+    private static final String OAUTH = "OAUTHBEARER";
+
+    /** RFC 7628, section 3.1. */
+    private static final Pattern BEARER =
+            Pattern.compile("[ny],(?:a=[^,]*)?,(?:\\x01.*?)?\\x01auth=(?i:Bearer) +([^\\x01]+)\\x01.*", Pattern.DOTALL);
+
+    private record OfCertificate(String user, boolean isBroker) implements Session {}
+
+    private final SecureRandom random = new SecureRandom();
+    private final Slowdown slowdown = new Slowdown(System::nanoTime);
+    private final Users users;
+    private final Optional<Tokens> tokens;
+    private final List<String> mechanisms;
+    private final UnaryOperator<String> names;
+    private final Predicate<X509Certificate> isOfBroker;
+    private final BooleanSupplier isOpen;
+    private final Audit audit;
+
+    /**
+     * Makes them; throws {@link ConfigException} when the settings cannot be used.
+     *
+     * @param isOpen whether the broker has the current metadata, and so knows the users
+     */
+    public BrokerLogins(
+            Settings settings,
+            Users users,
+            Predicate<X509Certificate> isOfBroker,
+            BooleanSupplier isOpen,
+            Audit audit,
+            InstantSource clock) {
+        this.users = users;
+        this.isOfBroker = isOfBroker;
+        this.isOpen = isOpen;
+        this.audit = audit;
+        boolean hasTokens = !settings.get(SecurityKeys.JWKS).isEmpty();
+        tokens = hasTokens ? Optional.of(new Tokens(settings, clock)) : Optional.empty();
+        mechanisms = settings.get(SecurityKeys.MECHANISMS).stream()
+                .filter(name -> hasTokens || !name.equals(OAUTH))
+                .toList();
+        names = settings.get(SecurityKeys.NAME_RULES);
+    }
+
+    @Override
+    public List<String> mechanisms(boolean encrypted) {
+        return mechanisms.stream()
+                .filter(name -> encrypted || ScramMechanism.named(name).isPresent())
+                .toList();
+    }
+
+    @Override
+    public SaslExchange sasl(String mechanism, String remote) {
+        checkOpen();
+        Attempt attempt = new Attempt(mechanism, remote, slowdown, audit);
+        return switch (mechanism) {
+            case PLAIN -> new OneStepExchange(message -> plain(message, attempt));
+            case OAUTH -> new OneStepExchange(message -> bearer(message, attempt));
+            default -> new ScramExchange(ScramMechanism.named(mechanism).orElseThrow(), users, attempt, nonce());
+        };
+    }
+
+    private String nonce() {
+        byte[] bytes = new byte[20];
+        random.nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    /** RFC 4616: whom to act as, the user, the password. */
+    private Session plain(String message, Attempt attempt) throws InterruptedException {
+        String[] parts = message.split("\0", -1);
+        if (parts.length != 3 || !(parts[0].isEmpty() || parts[0].equals(parts[1]))) {
+            throw attempt.malformed();
+        }
+        return password(parts[1], parts[2], attempt);
+    }
+
+    private Session bearer(String message, Attempt attempt) {
+        Matcher parts = BEARER.matcher(message);
+        if (!parts.matches()) {
+            throw attempt.malformed();
+        }
+        return token(parts.group(1), attempt);
+    }
+
+    @Override
+    public Session byHeader(String authorization, String remote) throws InterruptedException {
+        checkOpen();
+        String[] words = authorization.strip().split(" +", 2);
+        if (words.length == 2 && words[0].equalsIgnoreCase("Bearer")) {
+            return token(words[1], new Attempt("Bearer", remote, slowdown, audit));
+        }
+        Attempt attempt = new Attempt("Basic", remote, slowdown, audit);
+        String pair = words.length == 2 && words[0].equalsIgnoreCase("Basic") ? decoded(words[1]) : "";
+        int colon = pair.indexOf(':');
+        if (colon < 0) {
+            throw attempt.malformed();
+        }
+        return password(pair.substring(0, colon), pair.substring(colon + 1), attempt);
+    }
+
+    private static String decoded(String base64) {
+        try {
+            return new String(Base64.getDecoder().decode(base64), UTF_8);
+        } catch (IllegalArgumentException _) {
+            return "";
+        }
+    }
+
+    private Session password(String user, String password, Attempt attempt) throws InterruptedException {
+        return attempt.byPassword(user, () -> users.session(user, users.check(user, password)));
+    }
+
+    private Session token(String token, Attempt attempt) {
+        return attempt.byProof(
+                () -> tokens.orElseThrow(() -> new Refusal("this broker takes no tokens: it has no oauth-jwks"))
+                        .check(token));
+    }
+
+    @Override
+    public Optional<Session> byCertificate(SSLSession tls, String remote) {
+        X509Certificate certificate;
+        try {
+            certificate = (X509Certificate) tls.getPeerCertificates()[0];
+        } catch (SSLPeerUnverifiedException _) {
+            return Optional.empty();
+        }
+        return Optional.of(new Attempt("certificate", remote, slowdown, audit).byProof(() -> session(certificate)));
+    }
+
+    private Session session(X509Certificate certificate) {
+        String subject = certificate.getSubjectX500Principal().getName();
+        if (isOfBroker.test(certificate)) {
+            return new OfCertificate(subject, true);
+        }
+        String name = names.apply(subject);
+        if (name.isEmpty()) {
+            throw new Refusal("tls-name-rules make no name of the subject '" + subject + "'");
+        }
+        return new OfCertificate(name, false);
+    }
+
+    @Override
+    public void refused(String remote, String why) {
+        audit.refused(new AuditEvent(false, "", Hosts.of(remote), "", "Connection", Optional.empty(), why));
+    }
+
+    /** Clients give up for good after "wrong password", so a broker that may not know a user yet must not say that. */
+    private void checkOpen() {
+        if (!isOpen.getAsBoolean()) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is starting up or shutting down; try again");
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.gokafka.broker.security.quota;
+
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.security.Quotas;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The broker's {@link Quotas}: a token bucket for each entity and type, which holds one second's worth. A request is never refused. It
+ * leaves a debt, and the client waits until that is paid.
+ */
+public final class ClientQuotas implements Quotas {
+
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
+    private static final long LONGEST_DEBT = Duration.ofHours(1).toNanos();
+    private static final int MOST_BUCKETS = 50_000;
+    private static final int LONGEST_CLIENT_ID = 255;
+
+    /** With the rate, so that a new limit begins without the old one's debt. */
+    private record Bucket(QuotaEntity owner, QuotaType type, double rate) {}
+
+    private final Supplier<Map<QuotaEntity, Map<QuotaType, Double>>> quotas;
+    private final Predicate<RequestContext> isBroker;
+    private final LongSupplier nanos;
+
+    /** When each bucket has paid for all that was used; the one used longest ago is first. */
+    private final SequencedMap<Bucket, Long> paidAt = new LinkedHashMap<>();
+
+    /** Brokers have no quotas. */
+    public ClientQuotas(
+            Supplier<Map<QuotaEntity, Map<QuotaType, Double>>> quotas,
+            Predicate<RequestContext> isBroker,
+            LongSupplier nanos) {
+        this.quotas = quotas;
+        this.isBroker = isBroker;
+        this.nanos = nanos;
+    }
+
+    @Override
+    public int use(RequestContext client, QuotaType type, long amount) {
+        Bucket bucket = bucketOf(client, type);
+        return bucket == null ? 0 : take(bucket, amount);
+    }
+
+    /** The fetch with no more bytes than the client may have in a second: after a large answer it would wait for minutes. */
+    public Fetch limit(Fetch fetch, RequestContext client) {
+        Bucket bucket = bucketOf(client, QuotaType.CONSUMER_BYTE_RATE);
+        if (bucket == null || fetch.maxBytes() <= bucket.rate()) {
+            return fetch;
+        }
+        return fetch.atMost((int) Math.ceil(bucket.rate()));
+    }
+
+    private synchronized int take(Bucket bucket, long amount) {
+        long now = nanos.getAsLong();
+        long debt = Math.max(-SECOND, paidAt.getOrDefault(bucket, now - SECOND) - now);
+        debt = (long) Math.min((double) LONGEST_DEBT, debt + amount / bucket.rate() * SECOND);
+        paidAt.putLast(bucket, now + debt);
+        if (paidAt.size() > MOST_BUCKETS) {
+            paidAt.pollFirstEntry();
+        }
+        return (int) TimeUnit.NANOSECONDS.toMillis(Math.max(0, debt));
+    }
+
+    /** In Kafka's order: the user, each user, whatever user; within these the client id, each client id, whatever client id. */
+    private @Nullable Bucket bucketOf(RequestContext client, QuotaType type) {
+        Map<QuotaEntity, Map<QuotaType, Double>> all = quotas.get();
+        if (all.isEmpty() || isBroker.test(client)) {
+            return null;
+        }
+        String name = client.session().user();
+        String id = client.clientId().substring(0, Math.min(client.clientId().length(), LONGEST_CLIENT_ID));
+        for (Optional<String> user : choices(name)) {
+            for (Optional<String> clientId : choices(id)) {
+                Double limit = all.getOrDefault(new QuotaEntity(user, clientId), Map.of())
+                        .get(type);
+                if (limit != null) {
+                    return new Bucket(
+                            new QuotaEntity(user.map(_ -> name), clientId.map(_ -> id)), type, limit * type.unit());
+                }
+            }
+        }
+        return null;
+    }
+
+    private static List<Optional<String>> choices(String name) {
+        return List.of(Optional.of(name), Optional.of(QuotaEntity.DEFAULT), Optional.empty());
+    }
+}

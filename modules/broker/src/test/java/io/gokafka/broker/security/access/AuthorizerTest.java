@@ -1,0 +1,88 @@
+package io.gokafka.broker.security.access;
+
+import static io.gokafka.api.security.Operation.ALL;
+import static io.gokafka.api.security.Operation.DESCRIBE;
+import static io.gokafka.api.security.Operation.READ;
+import static io.gokafka.api.security.Operation.WRITE;
+import static io.gokafka.api.security.ResourceType.TOPIC;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.Right;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.security.audit.Audit;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class AuthorizerTest {
+    private static final RequestContext ANN = new RequestContext("", "10.0.0.7:5000").with(() -> "ann");
+    private static final Acl ORDERS = Acl.allow("ann", READ, TOPIC, "orders*");
+
+    @Test
+    void namesAreLiteralPrefixedOrAll() {
+        assertTrue(has(READ, "orders", ORDERS));
+        assertTrue(has(READ, "orders-eu", ORDERS));
+        assertFalse(has(READ, "order", ORDERS));
+        assertFalse(has(
+                READ, "orders-eu", Acl.allow("ann", READ, TOPIC, "orders"), Acl.allow("ann", READ, TOPIC, "others*")));
+        assertTrue(has(READ, "any", Acl.allow("*", ALL, TOPIC, "*")));
+        assertFalse(
+                has(READ, "any", Acl.allow("bob", ALL, TOPIC, "*"), Acl.allow("ann", ALL, ResourceType.GROUP, "*")));
+    }
+
+    @Test
+    void denyWinsExceptOverSuperUsersAndImpliesNothing() {
+        Acl deny = Acl.allow("*", READ, TOPIC, "o*").denied();
+        assertFalse(has(READ, "orders", ORDERS, deny));
+        assertTrue(has(DESCRIBE, "orders", ORDERS, deny));
+        assertFalse(has(WRITE, "orders", ORDERS));
+        assertTrue(authorizer(SecurityMode.REQUIRED, deny).has(ANN.with(() -> "admin"), Right.topic(READ, "orders")));
+    }
+
+    @Test
+    void hostsAreAddressesOrRanges() {
+        assertTrue(has(READ, "orders", ORDERS.from("10.0.0.7")));
+        assertTrue(has(READ, "orders", ORDERS.from("10.0.0.0/29")));
+        assertFalse(has(READ, "orders", ORDERS.from("10.0.0.0/30"), ORDERS.from("10.0.0.70"), ORDERS.from("::/0")));
+        assertTrue(Hosts.covers("fe80::1", Hosts.of("[fe80:0:0:0:0:0:0:1%eth0]:5000")));
+        assertEquals(
+                List.of(),
+                Stream.of("example.org", "10.0.0.0/33", "10.0.0.0/-1", "")
+                        .filter(Hosts::isValid)
+                        .toList());
+    }
+
+    @Test
+    void producerIdNeedsATopicThatIsNotDenied() {
+        Acl write = Acl.allow("ann", WRITE, TOPIC, "orders*");
+        assertTrue(authorizer(
+                        SecurityMode.REQUIRED,
+                        write,
+                        Acl.allow("ann", WRITE, TOPIC, "orders").denied())
+                .writesSomeTopic(ANN));
+        assertFalse(authorizer(
+                        SecurityMode.REQUIRED,
+                        write,
+                        Acl.allow("ann", ALL, TOPIC, "o*").denied())
+                .writesSomeTopic(ANN));
+        assertFalse(authorizer(SecurityMode.REQUIRED, ORDERS).writesSomeTopic(ANN));
+    }
+
+    private static boolean has(Operation operation, String topic, Acl... rules) {
+        return authorizer(SecurityMode.REQUIRED, rules).has(ANN, Right.topic(operation, topic));
+    }
+
+    static Authorizer authorizer(SecurityMode mode, Acl... rules) {
+        List<Acl> acls = List.of(rules);
+        return new Authorizer(mode, Set.of("admin"), () -> acls, new Audit(Optional.empty(), InstantSource.system()));
+    }
+}

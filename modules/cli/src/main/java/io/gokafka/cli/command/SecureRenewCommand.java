@@ -1,0 +1,34 @@
+package io.gokafka.cli.command;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.secure.HostNames;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** {@code secure renew}: a new key and certificate for the brokers, by the same authority. */
+final class SecureRenewCommand implements Command {
+    @Parameter(
+            names = "--hosts",
+            order = 1,
+            placeholder = "HOST[,HOST]",
+            description = "Hosts to add to those of the present certificate")
+    private @Nullable String hosts;
+
+    @ParametersDelegate
+    private final SecureOptions options = new SecureOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws IOException, InterruptedException {
+        invocation.plain().end();
+        Path file = options.folder().renew(hosts == null ? List.of() : HostNames.parse(hosts), options.days());
+        invocation
+                .out()
+                .line("renewed " + file + " for " + options.days()
+                        + " days; copy it to each broker, which takes it without a restart");
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,56 @@
+package io.gokafka.cli.secure;
+
+import io.gokafka.cli.error.CliException;
+import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The hosts that a broker's certificate is for. */
+public final class HostNames {
+    /** Each certificate is for these, so that commands work on a broker's own machine. */
+    static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "0:0:0:0:0:0:0:1");
+
+    private static final int MOST = 200;
+    private static final Pattern NAME = Pattern.compile(
+            "(\\*\\.)?([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.){0,20}(?![0-9]+$)[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+
+    private HostNames() {}
+
+    /** Reads names and addresses that are separated by commas; throws {@link CliException} at a wrong one. */
+    public static List<String> parse(String text) {
+        List<String> hosts = Arrays.stream(text.split(",", -1))
+                .map(host -> checked(host.strip().toLowerCase(Locale.ROOT)))
+                .distinct()
+                .toList();
+        if (hosts.size() > MOST) {
+            throw CliException.usage("--hosts: these are " + hosts.size() + "; allowed are " + MOST
+                    + ", and names such as *.example.org");
+        }
+        return hosts;
+    }
+
+    private static String checked(String host) {
+        if (NAME.matcher(host).matches()) {
+            return host;
+        }
+        try {
+            return InetAddress.ofLiteral(host).getHostAddress();
+        } catch (IllegalArgumentException _) {
+            throw CliException.usage("--hosts: '" + host
+                    + "' is no host name or IP address; write them without ports, as node1.example.org,10.0.0.2");
+        }
+    }
+
+    static boolean isAddress(String host) {
+        return !NAME.matcher(host).matches();
+    }
+
+    /** Those that stand for one other machine each. */
+    public static List<String> machines(List<String> hosts) {
+        return hosts.stream()
+                .filter(host -> !LOOPBACK.contains(host) && !host.startsWith("*"))
+                .toList();
+    }
+}

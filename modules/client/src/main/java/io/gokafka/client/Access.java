@@ -1,0 +1,97 @@
+package io.gokafka.client;
+
+import io.gokafka.api.request.AlterAcls;
+import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.AlterUser;
+import io.gokafka.api.request.CheckAccess;
+import io.gokafka.api.request.DescribeAcls;
+import io.gokafka.api.request.DescribeQuotas;
+import io.gokafka.api.request.DescribeUsers;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.AclFilter;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.security.Right;
+import io.gokafka.api.security.ScramCredential;
+import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.client.cluster.Caller;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Administration of users, rules and quotas. A change is durable when its method returns, and all brokers follow it within moments. Fails as
+ * {@link GokafkaClient} says. Safe for use by several threads.
+ */
+public final class Access {
+    private final Caller caller;
+
+    Access(Caller caller) {
+        this.caller = caller;
+    }
+
+    /** Creates a user; {@code USER_EXISTS} when there is one. Only salted hashes of the password are sent. */
+    public void createUser(String name, String password) {
+        alter(new AlterUser(name, credentials(password), List.of(), Optional.of(false)), ErrorCode.USER_EXISTS);
+    }
+
+    /** Changes a password, which ends the user's sessions; {@code UNKNOWN_USER} when there is no such user. */
+    public void changePassword(String name, String password) {
+        caller.anyBroker(new AlterUser(name, credentials(password), List.of(), Optional.of(true)));
+    }
+
+    /** Deletes a user, which ends its sessions. Its rules and quotas stay, as in Kafka. */
+    public void deleteUser(String name) {
+        alter(
+                new AlterUser(name, List.of(), List.of(ScramMechanism.values()), Optional.of(true)),
+                ErrorCode.UNKNOWN_USER);
+    }
+
+    /** The users that have a password, by name. */
+    public List<DescribeUsers.User> users() {
+        return caller.anyBroker(new DescribeUsers()).users();
+    }
+
+    /** Adds rules, all or none. One that is there already is no error. */
+    public void addRules(List<Acl> rules) {
+        caller.anyBroker(new AlterAcls(rules, List.of()));
+    }
+
+    /** Removes the rules that any of the filters selects, and returns them. */
+    public List<Acl> removeRules(List<AclFilter> filters) {
+        return caller.anyBroker(new AlterAcls(List.of(), filters)).removed();
+    }
+
+    /** The rules that a filter selects, oldest first. */
+    public List<Acl> rules(AclFilter filter) {
+        return caller.anyBroker(new DescribeAcls(filter)).acls();
+    }
+
+    /** Whether a user has a right, and why; see {@link CheckAccess}. */
+    public CheckAccess.Result check(String user, String host, Right right) {
+        return caller.anyBroker(new CheckAccess(user, host, right));
+    }
+
+    /** Sets some quotas of an entity, and takes others away. */
+    public void alterQuotas(QuotaEntity entity, Map<QuotaType, Double> set, List<QuotaType> remove) {
+        caller.anyBroker(new AlterQuotas(entity, set, remove, false));
+    }
+
+    /** The quotas of each entity that has any. */
+    public Map<QuotaEntity, Map<QuotaType, Double>> quotas() {
+        return caller.anyBroker(new DescribeQuotas()).quotas();
+    }
+
+    /** After an attempt whose answer was lost, {@code done} shows that it was carried out. */
+    private void alter(AlterUser request, ErrorCode done) {
+        caller.anyBroker(
+                request, failure -> failure.code() == done ? Optional.of(new AlterUser.Result()) : Optional.empty());
+    }
+
+    private static List<ScramCredential> credentials(String password) {
+        Require.that(!password.isEmpty(), "the password is empty");
+        return ScramCredential.allOf(password, new SecureRandom());
+    }
+}

@@ -1,0 +1,54 @@
+package io.gokafka.consensus.jgroups.stack;
+
+import io.gokafka.api.security.Security;
+import io.gokafka.api.security.Tls;
+import io.gokafka.api.tls.TlsSocket;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketAddress;
+import javax.net.ssl.SSLException;
+import org.jgroups.util.DefaultSocketFactory;
+
+/**
+ * The sockets of a broker that has a certificate. JGroups' own TLS cannot take plain peers beside encrypted ones, which switching a running
+ * cluster needs. It also shakes hands on its one accepting thread, and closes with a reset. So JGroups gets sockets that look plain.
+ */
+final class PeerSockets extends DefaultSocketFactory {
+    /** A broker that has just started needs a second or two on a busy machine. */
+    static final int HANDSHAKE_MILLIS = 5000;
+
+    private final Security security;
+    private final Tls tls;
+
+    PeerSockets(Security security, Tls tls) {
+        this.security = security;
+        this.tls = tls;
+    }
+
+    @Override
+    public ServerSocket createServerSocket(String service) throws IOException {
+        return new PeerListener(security, tls);
+    }
+
+    @Override
+    public Socket createSocket(String service) throws IOException {
+        return security.mode().connectsByTls() ? new Outgoing() : super.createSocket(service);
+    }
+
+    private final class Outgoing extends TlsSocket {
+        @Override
+        public void connect(SocketAddress peer, int timeoutMillis) throws IOException {
+            super.connect(peer, timeoutMillis);
+            setSoTimeout(HANDSHAKE_MILLIS);
+            try {
+                handshake(tls.connectToBroker());
+            } catch (SSLException | EOFException e) {
+                security.handshakeFailed(remote(), e);
+                throw e;
+            }
+            setSoTimeout(0);
+        }
+    }
+}

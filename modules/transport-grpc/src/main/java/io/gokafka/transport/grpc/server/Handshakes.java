@@ -1,0 +1,86 @@
+package io.gokafka.transport.grpc.server;
+
+import io.gokafka.api.security.Security;
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.grpc.ServerTransportFilter;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
+import java.net.SocketAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * TLS for accepted connections. It lies below gRPC, which sees plain connections: so one port can serve both kinds. Safe for use by several
+ * threads.
+ */
+final class Handshakes extends ServerTransportFilter {
+    /** The attribute of an encrypted connection. */
+    static final Attributes.Key<ConnectionLogin> LOGIN = Attributes.Key.create("gokafka-login");
+
+    private record Ends(
+            @Nullable SocketAddress local, @Nullable SocketAddress remote) {}
+
+    private record Encrypted(Channel channel, ConnectionLogin login) {}
+
+    private final Security security;
+    private final Map<Ends, Encrypted> encrypted = new ConcurrentHashMap<>();
+
+    Handshakes(Security security) {
+        this.security = security;
+    }
+
+    Security security() {
+        return security;
+    }
+
+    /** Adds TLS to a connection's pipeline, and gRPC behind it when the handshake has succeeded. */
+    void begin(Channel channel, ChannelHandler grpc) {
+        SSLEngine engine = security.tls().orElseThrow().acceptClient();
+        engine.setWantClientAuth(true);
+        engine.setHandshakeApplicationProtocolSelector((_, offered) -> offered.contains("h2") ? "h2" : "");
+        SslHandler tls = new SslHandler(engine);
+        ChannelHandler quiet = new Quiet();
+        String remote = Callers.text(channel.remoteAddress());
+        tls.handshakeFuture().addListener(done -> {
+            if (done.isSuccess()) {
+                remember(channel, new ConnectionLogin(security.logins().orElseThrow(), engine.getSession(), remote));
+                channel.pipeline().remove(quiet).addLast(grpc);
+            } else if (done.cause() instanceof SSLException) {
+                security.handshakeFailed(remote, done.cause());
+            }
+        });
+        channel.pipeline().addLast(tls, quiet);
+    }
+
+    private void remember(Channel channel, ConnectionLogin login) {
+        Ends ends = new Ends(channel.localAddress(), channel.remoteAddress());
+        Encrypted entry = new Encrypted(channel, login);
+        encrypted.put(ends, entry);
+        channel.closeFuture().addListener(_ -> encrypted.remove(ends, entry));
+    }
+
+    @Override
+    public Attributes transportReady(Attributes connection) {
+        Encrypted found = encrypted.get(new Ends(
+                connection.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR), connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
+        // An earlier connection between the same ports may not be forgotten yet.
+        return found == null || !found.channel().isActive()
+                ? connection
+                : connection.toBuilder().set(LOGIN, found.login()).build();
+    }
+
+    /** A failed handshake is logged in one line, not with Netty's stack trace. */
+    private static final class Quiet extends ChannelInboundHandlerAdapter {
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            var _ = context.close();
+        }
+    }
+}

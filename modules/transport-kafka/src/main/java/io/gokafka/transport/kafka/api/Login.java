@@ -1,0 +1,156 @@
+package io.gokafka.transport.kafka.api;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Logins;
+import io.gokafka.api.security.SaslExchange;
+import io.gokafka.api.security.Session;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.SaslHandshakeResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who the client of one connection is, and how far its SASL login has come. A client may log in again before its session ends, as the same
+ * user (KIP-368). After a failure the connection is closed.
+ *
+ * <p>For the connection's reader; {@link #session} is for any thread.
+ */
+public final class Login {
+    private final Optional<Logins> logins;
+    private final boolean encrypted;
+    private final String remote;
+    private volatile Optional<Session> session;
+    private @Nullable SaslExchange exchange;
+    private boolean isUnframed;
+    private boolean hasFailed;
+
+    private Login(Optional<Logins> logins, boolean encrypted, String remote, Optional<Session> session) {
+        this.logins = logins;
+        this.encrypted = encrypted;
+        this.remote = remote;
+        this.session = session;
+    }
+
+    /** Of a listener without SASL: the client is anonymous, or known by its certificate. */
+    public static Login as(Session session) {
+        return new Login(Optional.empty(), false, "", Optional.of(session));
+    }
+
+    /** Of a listener with SASL. */
+    public static Login bySasl(Logins logins, boolean encrypted, String remote) {
+        return new Login(Optional.of(logins), encrypted, remote, Optional.empty());
+    }
+
+    /** Empty until the first login is complete. */
+    public Optional<Session> session() {
+        return session;
+    }
+
+    /** Whether an API is a part of logging in. */
+    public static boolean isStep(ApiKeys key) {
+        return key == ApiKeys.API_VERSIONS || key == ApiKeys.SASL_HANDSHAKE || key == ApiKeys.SASL_AUTHENTICATE;
+    }
+
+    /** Why a request may not be made now, if it may not. */
+    public Optional<String> objection(ApiKeys key) {
+        if (hasFailed) {
+            return Optional.of("it goes on after a failed login");
+        }
+        if (isStep(key)) {
+            return Optional.empty();
+        }
+        if (session.isEmpty() || exchange != null) {
+            return Optional.of("it sent " + key + " without a login; clients need security.protocol="
+                    + (encrypted ? "SASL_SSL" : "SASL_PLAINTEXT"));
+        }
+        return session.flatMap(Session::ended);
+    }
+
+    /** Answers SaslHandshake, which chooses the mechanism. */
+    public SaslHandshakeResponseData handshake(SaslHandshakeRequestData request, Call call) {
+        SaslHandshakeResponseData response = new SaslHandshakeResponseData();
+        if (logins.isEmpty() || exchange != null) {
+            return response.setErrorCode(Errors.ILLEGAL_SASL_STATE.code());
+        }
+        response.setMechanisms(logins.get().mechanisms(encrypted));
+        if (!response.mechanisms().contains(request.mechanism())) {
+            logins.get()
+                    .refused(
+                            remote,
+                            "this listener has the mechanisms " + response.mechanisms() + ", not "
+                                    + request.mechanism());
+            fail(call);
+            return response.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code());
+        }
+        try {
+            exchange = logins.get().sasl(request.mechanism(), remote);
+        } catch (RequestException e) {
+            throw tryAgain(e);
+        }
+        isUnframed = call.version() == 0;
+        return response;
+    }
+
+    /** Answers SaslAuthenticate, which carries one message of the mechanism. */
+    public SaslAuthenticateResponseData authenticate(SaslAuthenticateRequestData request, Call call)
+            throws InterruptedException {
+        SaslAuthenticateResponseData response = new SaslAuthenticateResponseData();
+        if (exchange == null) {
+            return response.setErrorCode(Errors.ILLEGAL_SASL_STATE.code())
+                    .setErrorMessage(
+                            logins.isEmpty()
+                                    ? "this listener has no SASL: set security.protocol to PLAINTEXT or SSL in the client"
+                                    : "SaslHandshake comes first");
+        }
+        try {
+            response.setAuthBytes(step(request.authBytes()));
+            return response.setSessionLifetimeMs(session.flatMap(Session::lifetime)
+                    .map(left -> Math.max(1, left.toMillis()))
+                    .orElse(0L));
+        } catch (RequestException e) {
+            fail(call);
+            if (e.code().isRetriable()) {
+                throw tryAgain(e);
+            }
+            return response.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
+                    .setErrorMessage(e.getMessage());
+        }
+    }
+
+    /** Whether the next message is the mechanism's alone, without a request around it: so it is after version 0 of the handshake. */
+    public boolean expectsBareMessage() {
+        return isUnframed && exchange != null;
+    }
+
+    /** Answers one message of the mechanism; throws {@link RequestException} when the login fails. */
+    public byte[] step(byte[] message) throws InterruptedException {
+        SaslExchange running = Objects.requireNonNull(exchange);
+        byte[] answer = running.answer(message);
+        Optional<Session> next = running.session();
+        if (next.isPresent()) {
+            if (session.filter(before -> !before.user().equals(next.get().user()))
+                    .isPresent()) {
+                throw new RequestException(ErrorCode.UNAUTHENTICATED, "a connection cannot change its user");
+            }
+            session = next;
+            exchange = null;
+        }
+        return answer;
+    }
+
+    private void fail(Call call) {
+        hasFailed = true;
+        call.hangUp().run();
+    }
+
+    /** Clients take each error code of a login as final. After a closed connection they try again. */
+    private static ConnectionEndException tryAgain(RequestException why) {
+        return new ConnectionEndException(String.valueOf(why.getMessage()));
+    }
+}

@@ -1,0 +1,50 @@
+package io.gokafka.transport.kafka.server;
+
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.security.Session;
+import io.gokafka.api.tls.TlsChannel;
+import io.gokafka.transport.kafka.api.Login;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.util.Optional;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+
+/**
+ * What a client of one listener has to pass.
+ *
+ * @param endpoint the listener's name in a broker's description
+ * @param needsCertificate whether SSL refuses clients without a certificate
+ */
+record Entrance(String endpoint, Protocol protocol, boolean needsCertificate, Security security) {
+    /** TLS over an accepted connection, if the listener has it. Nothing is sent yet. */
+    Optional<TlsChannel> encrypt(SocketChannel channel) {
+        if (!protocol.hasTls()) {
+            return Optional.empty();
+        }
+        SSLEngine engine = security.tls().orElseThrow().acceptClient();
+        if (protocol == Protocol.SSL && needsCertificate) {
+            engine.setNeedClientAuth(true);
+        } else if (protocol == Protocol.SSL) {
+            engine.setWantClientAuth(true);
+        }
+        return Optional.of(new TlsChannel(channel, engine));
+    }
+
+    /**
+     * Shakes hands, and begins the login.
+     *
+     * @throws RequestException when the client's certificate makes no user
+     */
+    Login enter(Optional<TlsChannel> tls, String remote) throws IOException {
+        Optional<SSLSession> handshake =
+                tls.isEmpty() ? Optional.empty() : Optional.of(tls.get().handshake());
+        if (protocol.hasSasl()) {
+            return Login.bySasl(security.logins().orElseThrow(), tls.isPresent(), remote);
+        }
+        return Login.as(handshake
+                .flatMap(done -> security.logins().orElseThrow().byCertificate(done, remote))
+                .orElse(Session.ANONYMOUS));
+    }
+}
