@@ -30,6 +30,7 @@
     <module>modules/transport-grpc</module>
     <module>modules/transport-kafka</module>
     <module>modules/client</module>
+    <module>modules/console</module>
     <module>modules/broker</module>
     <module>modules/cli</module>
     <module>distribution</module>
@@ -58,6 +59,8 @@
     <slf4j.version>2.0.20</slf4j.version>
     <re2j.version>1.9</re2j.version>
     <nimbus.version>10.10</nimbus.version>
+    <preact.version>10.28.0</preact.version>
+    <htm.version>3.1.1</htm.version>
     <jcommander.version>3.0</jcommander.version>
 
     <!-- Checks and tests; never shipped. -->
@@ -271,6 +274,11 @@
       <dependency>
         <groupId>io.gokafka</groupId>
         <artifactId>gokafka-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,6 +18,10 @@
       <artifactId>gokafka-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-console</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs what tests need and Maven does not bring: kcat (Debian) and KafkaJS (npm) for the tests with Kafka clients; ip, tc, nft
-# and cc (Debian) for the fault harness. What cannot be installed is said, and its tests are skipped then; with CI=true
+# and cc (Debian) for the fault harness; Chromium and Prometheus (Debian), playwright-core and axe-core (npm) for the console and the metrics.
+# What cannot be installed is said, and its tests are skipped then; with CI=true
 # those with Kafka clients fail.
 set -u
 here=$(cd "$(dirname "$0")/../.." && pwd -P)
@@ -17,8 +18,16 @@ command -v ip >/dev/null && command -v nft >/dev/null || install iproute2 nftabl
   echo "NOT INSTALLED: iproute2, nftables. The fault harness goes without network namespaces." >&2
 command -v cc >/dev/null || install gcc libc6-dev ||
   echo "NOT INSTALLED: gcc. The fault harness goes without clocks that jump." >&2
-if [ ! -d "$here/target/node_modules/kafkajs" ]; then
+command -v chromium >/dev/null || install chromium fonts-dejavu-core || echo "NOT INSTALLED: chromium. Tests of the console need it." >&2
+# Unpacked, not installed: the package would start a service. Newer Debians have promtool in a package of its own.
+if [ ! -x "$here/target/prometheus/usr/bin/promtool" ]; then
+  mkdir -p "$here/target/prometheus"
+  (cd "$here/target/prometheus" && { apt-get download -qq prometheus || { $root apt-get update -qq && apt-get download -qq prometheus; }; } &&
+    { apt-get download -qq promtool || :; } && for package in *.deb; do dpkg -x "$package" .; done) 2>/dev/null ||
+    echo "NOT INSTALLED: prometheus. Tests of the metrics need it." >&2
+fi
+if [ ! -d "$here/target/node_modules/axe-core" ]; then
   mkdir -p "$here/target"
-  npm install --silent --no-audit --no-fund --no-save --prefix "$here/target" kafkajs@2.2.4 ||
-    echo "NOT INSTALLED: KafkaJS. Its tests need it." >&2
+  npm install --silent --no-audit --no-fund --no-save --prefix "$here/target" kafkajs@2.2.4 playwright-core@1.66.1 axe-core@4.14.1 ||
+    echo "NOT INSTALLED: KafkaJS, playwright-core, axe-core. Their tests need them." >&2
 fi

@@ -7,8 +7,10 @@
 module io.gokafka.broker {
     requires transitive io.gokafka.api;
     requires com.google.re2j; // patterns of topic names
-    requires com.nimbusds.jose.jwt; // tokens of OAUTHBEARER
+    requires com.nimbusds.jose.jwt; // tokens of OAUTHBEARER, and reading JSON
+    requires io.gokafka.console;
     requires java.logging;
+    requires java.management;
     requires static org.jspecify;
 
     exports io.gokafka.broker;

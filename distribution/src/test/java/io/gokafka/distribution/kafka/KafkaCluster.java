@@ -26,7 +26,8 @@ final class KafkaCluster implements ParameterResolver {
         "group-session-timeout=6s",
         "group-heartbeat-interval=1s",
         "retention-check-interval=1s",
-        "kafka-listeners=outside://127.0.0.1:0"
+        "kafka-listeners=outside://127.0.0.1:0",
+        "console=write"
     };
 
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(KafkaCluster.class);

@@ -13,8 +13,15 @@ import java.util.Optional;
  *     {@code http} and {@code raft}; a transport's further listeners have names such as {@code kafka.outside}
  * @param alive whether the broker that answers could reach it when it answered
  * @param leaving whether it is being removed from the cluster: until that is done, or given up, it gets no replicas
+ * @param rack the rack or zone that it stands in, if it has {@code broker-rack}
  */
-public record BrokerInfo(BrokerId id, int number, Map<String, HostPort> endpoints, boolean alive, boolean leaving) {
+public record BrokerInfo(
+        BrokerId id,
+        int number,
+        Map<String, HostPort> endpoints,
+        boolean alive,
+        boolean leaving,
+        Optional<String> rack) {
     /** Endpoint name of the replication listener. */
     public static final String RAFT = "raft";
 
@@ -23,6 +30,11 @@ public record BrokerInfo(BrokerId id, int number, Map<String, HostPort> endpoint
 
     public BrokerInfo {
         endpoints = Map.copyOf(endpoints);
+    }
+
+    /** One without a rack. */
+    public BrokerInfo(BrokerId id, int number, Map<String, HostPort> endpoints, boolean alive, boolean leaving) {
+        this(id, number, endpoints, alive, leaving, Optional.empty());
     }
 
     /** One that stays. */

@@ -2,14 +2,17 @@ package io.gokafka.client;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeLogs;
+import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.client.cluster.Caller;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -99,5 +102,15 @@ public final class Brokers {
                 failure -> failure.code() == ErrorCode.INVALID_REQUEST
                         ? Optional.of(new RemoveBroker.Result())
                         : Optional.empty());
+    }
+
+    /** The whole cluster at a glance: brokers, rates, moves with their progress, and what needs attention. */
+    public DescribeStatus.Result status() {
+        return caller.anyBroker(new DescribeStatus());
+    }
+
+    /** Changes what a broker logs until its next start, and returns all its levels; see {@link AlterLogLevels}. */
+    public Map<String, String> logLevels(BrokerId id, Map<String, String> changes) {
+        return caller.broker(id, new AlterLogLevels(changes, false)).levels();
     }
 }

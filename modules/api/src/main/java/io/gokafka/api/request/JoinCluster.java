@@ -16,12 +16,28 @@ import java.util.UUID;
  * @param endpoints its advertised addresses, by name
  * @param clusterId the cluster that the data directory belongs to, if it does already
  * @param featureLevel the newest version of {@link Feature#LEVEL} that the broker knows: a cluster that uses a newer one refuses it
+ * @param rack where it stands; a cluster with brokers that know no racks leaves it out
  */
 public record JoinCluster(
-        BrokerId id, UUID directory, Map<String, HostPort> endpoints, Optional<String> clusterId, int featureLevel)
+        BrokerId id,
+        UUID directory,
+        Map<String, HostPort> endpoints,
+        Optional<String> clusterId,
+        int featureLevel,
+        Optional<String> rack)
         implements Request<JoinCluster.Result> {
     public JoinCluster {
         endpoints = Map.copyOf(endpoints);
+    }
+
+    /** Of a broker without a rack. */
+    public JoinCluster(
+            BrokerId id,
+            UUID directory,
+            Map<String, HostPort> endpoints,
+            Optional<String> clusterId,
+            int featureLevel) {
+        this(id, directory, endpoints, clusterId, featureLevel, Optional.empty());
     }
 
     /** Of a broker that knows no features. */

@@ -8,6 +8,7 @@ package io.gokafka.api.request;
 public sealed interface Request<R extends Response>
         permits AlterAcls,
                 AlterGroupConfig,
+                AlterLogLevels,
                 AlterQuotas,
                 AlterTopicConfig,
                 AlterUser,
@@ -28,7 +29,9 @@ public sealed interface Request<R extends Response>
                 DescribeProducers,
                 DescribeQuotas,
                 DescribeReplicas,
+                DescribeStatus,
                 DescribeTransaction,
+                DescribeUsage,
                 DescribeUsers,
                 ElectLeader,
                 EndOfTerm,

@@ -4,6 +4,7 @@ package io.gokafka.api.request;
 public sealed interface Response
         permits AlterAcls.Result,
                 AlterGroupConfig.Result,
+                AlterLogLevels.Result,
                 AlterQuotas.Result,
                 AlterTopicConfig.Result,
                 AlterUser.Result,
@@ -24,7 +25,9 @@ public sealed interface Response
                 DescribeProducers.Result,
                 DescribeQuotas.Result,
                 DescribeReplicas.Result,
+                DescribeStatus.Result,
                 DescribeTransaction.Result,
+                DescribeUsage.Result,
                 DescribeUsers.Result,
                 ElectLeader.Result,
                 EndOfTerm.Result,

@@ -28,6 +28,11 @@ public interface TopicDirectory {
     /** The topic of an id; gone when it was deleted, also when there is a new one of the same name. */
     Optional<Topic> find(UUID id);
 
+    /** Where a reader in a rack should read a partition. */
+    default ReadAdvice advise(String topic, int partition, String rack) {
+        return new ReadAdvice.Leader();
+    }
+
     /**
      * A topic.
      *

@@ -18,7 +18,8 @@ public final class BrokerKeys {
                         RetentionKeys.all(),
                         LimitKeys.all(),
                         IntegrityKeys.all(),
-                        SecurityKeys.all())
+                        SecurityKeys.all(),
+                        MonitoringKeys.all())
                 .<ConfigKey<?>>flatMap(List::stream)
                 .toList();
     }

@@ -35,7 +35,8 @@ public final class ConfigReference {
                 new Section("Retention", RetentionKeys.all()),
                 new Section("Limits", LimitKeys.all()),
                 new Section("Integrity", IntegrityKeys.all()),
-                new Section("Security", SecurityKeys.all()));
+                new Section("Security", SecurityKeys.all()),
+                new Section("Console, metrics and log", MonitoringKeys.all()));
     }
 
     /** A table a section, in Markdown; sections without keys are left out. */

@@ -2,12 +2,14 @@ package io.gokafka.broker.config;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.Racks;
 import io.gokafka.api.config.ConfigKey;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Who a broker is, where it listens and which cluster it joins. */
@@ -42,7 +44,9 @@ public final class IdentityKeys {
                     + " a wildcard such as 0.0.0.0.");
 
     public static final ConfigKey<HostPort> HTTP_ADDR = ConfigKey.address(
-            "http-addr", "127.0.0.1:8080", "Where /health/live, /health/ready and /cluster answer over HTTP.");
+            "http-addr",
+            "127.0.0.1:8080",
+            "Where the console, /metrics, /health/live, /health/ready and /cluster answer over HTTP.");
 
     public static final ConfigKey<HostPort> HTTP_ADVERTISED_ADDR = ConfigKey.address(
             "http-advertised-addr",
@@ -67,12 +71,27 @@ public final class IdentityKeys {
                     + " cannot find each other then. Remove it when the cluster is up.",
             IdentityKeys::peers);
 
+    public static final ConfigKey<Optional<String>> RACK = new ConfigKey<>(
+            "broker-rack",
+            "",
+            "1 to 128 characters",
+            "The rack or zone that this broker stands in. New replicas are spread over racks, and Kafka consumers with client.rack read from their own.",
+            IdentityKeys::rack);
+
     private IdentityKeys() {}
 
     /** All keys of this class, in the order of the reference. */
     public static List<ConfigKey<?>> all() {
         return List.of(
-                ID, DATA_DIR, RAFT_ADDR, RAFT_ADVERTISED_ADDR, HTTP_ADDR, HTTP_ADVERTISED_ADDR, JOIN_ADDR, RAFT_PEERS);
+                ID,
+                DATA_DIR,
+                RAFT_ADDR,
+                RAFT_ADVERTISED_ADDR,
+                HTTP_ADDR,
+                HTTP_ADVERTISED_ADDR,
+                JOIN_ADDR,
+                RAFT_PEERS,
+                RACK);
     }
 
     private static List<HostPort> addresses(String text) {
@@ -100,5 +119,12 @@ public final class IdentityKeys {
 
     private static Stream<String> items(String text) {
         return Arrays.stream(text.split(",")).map(String::strip).filter(item -> !item.isEmpty());
+    }
+
+    private static Optional<String> rack(String text) {
+        if (!text.isEmpty() && !Racks.isName(text)) {
+            throw new IllegalArgumentException("it is too long, or has a control character");
+        }
+        return Optional.of(text).filter(name -> !name.isEmpty());
     }
 }

@@ -1,5 +1,6 @@
 package io.gokafka.broker.disk;
 
+import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.broker.partition.Room;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -57,6 +58,7 @@ public final class DiskSpace implements Room {
     private final long reserve;
     private final AtomicLong unseen = new AtomicLong();
     private volatile long usable = Long.MAX_VALUE;
+    private volatile long total;
     private volatile boolean low;
     private boolean unknown;
 
@@ -87,6 +89,7 @@ public final class DiskSpace implements Room {
         unseen.set(0);
         try {
             usable = probe.usable();
+            total = probe.total();
             unknown = false;
         } catch (IOException e) {
             // For want of open files, say: it is told once, and what was known last holds.
@@ -136,5 +139,10 @@ public final class DiskSpace implements Room {
         if (reserve > 0 && unseen.addAndGet(bytes) > reserve / UNSEEN_PART) {
             look();
         }
+    }
+
+    /** The disk as of the last look. */
+    public DescribeUsage.Disk figures() {
+        return total == 0 ? new DescribeUsage.Disk(0, 0, 0) : new DescribeUsage.Disk(total, usable, reserve);
     }
 }

@@ -1,11 +1,13 @@
 package io.gokafka.broker.group;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FetchOffsets;
@@ -28,6 +30,10 @@ import io.gokafka.broker.group.topics.TopicView;
 import io.gokafka.broker.group.topics.Topics;
 import io.gokafka.broker.state.StateOperations;
 import io.gokafka.broker.transaction.TransactionCheck;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -226,6 +232,23 @@ public final class GroupCoordinator {
                     translated(new RequestException(ErrorCode.NOT_LEADER, "this replica does not lead")));
         }
         return operations.read(descriptions::list);
+    }
+
+    /** All groups with their committed offsets, for figures of lag: leadership is not confirmed. None while this replica does not lead. */
+    public CompletableFuture<List<DescribeUsage.Group>> usage() {
+        return operations.isLeaderReady()
+                ? operations.read(state -> descriptions.list(state).groups().stream()
+                        .map(brief -> usageOf(brief, state))
+                        .toList())
+                : CompletableFuture.completedFuture(List.of());
+    }
+
+    private DescribeUsage.Group usageOf(ListGroups.Group brief, GroupsState state) {
+        Map<TopicPartition, Long> committed = new HashMap<>();
+        offsets.fetch(state.group(brief.name()), new FetchOffsets(brief.name(), Optional.empty()))
+                .offsets()
+                .forEach((partition, offset) -> committed.put(partition, offset.offset()));
+        return new DescribeUsage.Group(brief.name(), brief.state(), brief.members(), committed);
     }
 
     /**

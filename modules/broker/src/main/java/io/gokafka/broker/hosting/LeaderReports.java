@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Reports to the metadata which partitions this broker has come to lead, many at once. A report that fails is made again.
@@ -33,6 +34,7 @@ public final class LeaderReports implements AutoCloseable {
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
     private final Map<Key, ReportLeaders.Led> waiting = new LinkedHashMap<>();
+    private final LongAdder won = new LongAdder();
     private final Worker worker;
 
     /** Starts the worker. */
@@ -45,6 +47,7 @@ public final class LeaderReports implements AutoCloseable {
 
     /** Reports soon; a later term of the same partition replaces an earlier one. */
     void add(ReportLeaders.Led led) {
+        won.increment();
         synchronized (waiting) {
             waiting.put(new Key(led.topicId(), led.partition()), led);
         }
@@ -88,5 +91,10 @@ public final class LeaderReports implements AutoCloseable {
     @Override
     public void close() {
         worker.close();
+    }
+
+    /** How often this broker has become the leader of a partition since its start. */
+    public long electionsWon() {
+        return won.sum();
     }
 }

@@ -1,5 +1,9 @@
 package io.gokafka.broker.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.tls.TlsSocket;
 import java.io.BufferedInputStream;
@@ -9,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -23,8 +28,15 @@ final class HttpConnection {
     private final Security security;
     private final ScheduledExecutorService timer;
     private final StatusHandler handler;
+    private final Semaphore memory;
 
-    HttpConnection(TlsSocket socket, Security security, ScheduledExecutorService timer, StatusHandler handler) {
+    HttpConnection(
+            TlsSocket socket,
+            Security security,
+            ScheduledExecutorService timer,
+            StatusHandler handler,
+            Semaphore memory) {
+        this.memory = memory;
         this.socket = socket;
         this.security = security;
         this.timer = timer;
@@ -40,18 +52,54 @@ final class HttpConnection {
         if (head.isEmpty()) {
             return; // a port check
         }
-        Optional<HttpRequest> request = HttpRequest.parse(head, peer);
+        Optional<HttpRequest> request = HttpRequest.parse(head, peer).map(bare -> bare.with(() -> readBody(bare, in)));
         boolean isWhole = isWhole(head) && head.lines().count() <= HttpLimits.MAX_HEADERS + 2;
         HttpAnswer answer =
                 request.isPresent() && isWhole ? handler.answer(request.get()) : refusal(request.isPresent());
+        int mebibytes = (int)
+                Math.min(HttpLimits.ANSWER_MEBIBYTES, (answer.body().length + (3L << 18)) >> 20); // 0 below 256 KiB
+        boolean hasMemory = memory.tryAcquire(mebibytes);
+        try {
+            answer = hasMemory
+                    ? answer
+                    : HttpAnswer.error("503 Service Unavailable", "too many large answers are on their way; try again");
+            send(
+                    answer,
+                    !head.startsWith("HEAD "),
+                    isWhole && request.filter(HttpRequest::isGet).isPresent());
+        } finally {
+            memory.release(hasMemory ? mebibytes : 0);
+        }
+    }
+
+    private void send(HttpAnswer answer, boolean withBody, boolean allIsRead) throws IOException {
         within(HttpLimits.ANSWER_TIME, () -> {
-            answer.writeTo(socket.getOutputStream(), !head.startsWith("HEAD "));
+            answer.writeTo(socket.getOutputStream(), withBody);
             socket.shutdownOutput();
             // A connection that is closed while bytes of the peer are unread may take the answer with it.
-            return isWhole && request.filter(HttpRequest::isGet).isPresent()
-                    ? 0
-                    : socket.getInputStream().skip(HttpLimits.MAX_DRAINED_BYTES);
+            return allIsRead ? 0 : socket.getInputStream().skip(HttpLimits.MAX_DRAINED_BYTES);
         });
+    }
+
+    private byte[] readBody(HttpRequest request, InputStream in) {
+        if (!request.header("transfer-encoding").isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST, "a body needs the header Content-Length; chunks are not read");
+        }
+        if (request.length() > HttpLimits.MAX_BODY_BYTES) {
+            throw new RequestException(
+                    ErrorCode.RECORD_TOO_LARGE, "a request may have 2 MiB; write larger records by 'gokafka produce'");
+        }
+        try {
+            return within(HttpLimits.ANSWER_TIME, () -> {
+                if (request.header("expect").equalsIgnoreCase("100-continue")) {
+                    socket.getOutputStream().write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8));
+                }
+                return in.readNBytes((int) request.length());
+            });
+        } catch (IOException e) {
+            throw new RequestException(ErrorCode.INVALID_REQUEST, "the body did not arrive: " + e.getMessage());
+        }
     }
 
     private Optional<SSLSession> handshake() throws IOException {

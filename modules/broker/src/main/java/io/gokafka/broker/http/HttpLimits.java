@@ -12,6 +12,12 @@ final class HttpLimits {
     /** What is read and thrown away of a refused request, so that its sender gets to read the refusal. */
     static final int MAX_DRAINED_BYTES = 64 << 20;
 
+    /** Room for a record of 1 MiB, with the escapes of JSON. */
+    static final int MAX_BODY_BYTES = 2 << 20;
+
+    /** What large answers may hold together while their clients take them. */
+    static final int ANSWER_MEBIBYTES = 64;
+
     static final int MAX_HEADERS = 64;
 
     static final int MAX_CONNECTIONS = 256;

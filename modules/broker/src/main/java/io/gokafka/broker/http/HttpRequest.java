@@ -2,6 +2,7 @@ package io.gokafka.broker.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.group.text.Printable;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -20,11 +22,11 @@ import javax.net.ssl.SSLSession;
  * @param path without the query, and not decoded
  * @param query what stands behind the question mark, or nothing
  * @param headers by their names in lower case; of a repeated one, the first
- * @param body empty when there is none
+ * @param body reads the body, once; only asked when the sender is let in, so that strangers take no memory. Throws {@link RequestException}
  * @param peer who sent it
  */
 public record HttpRequest(
-        String method, String path, String query, Map<String, String> headers, byte[] body, Peer peer) {
+        String method, String path, String query, Map<String, String> headers, Supplier<byte[]> body, Peer peer) {
     /**
      * The other end of a connection.
      *
@@ -51,12 +53,18 @@ public record HttpRequest(
                 .map(line -> line.split(":", 2))
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> headers.putIfAbsent(pair[0].toLowerCase(Locale.ROOT), pair[1].strip()));
-        return Optional.of(
-                new HttpRequest(first[0], target[0], target.length == 2 ? target[1] : "", headers, new byte[0], peer));
+        return Optional.of(new HttpRequest(
+                first[0], target[0], target.length == 2 ? target[1] : "", headers, () -> new byte[0], peer));
     }
 
-    HttpRequest with(byte[] content) {
+    HttpRequest with(Supplier<byte[]> content) {
         return new HttpRequest(method, path, query, headers, content, peer);
+    }
+
+    /** The announced length of the body; {@link Long#MAX_VALUE} when that is no number. */
+    public long length() {
+        String length = headers.getOrDefault("content-length", "0");
+        return length.matches("\\d{1,18}") ? Long.parseLong(length) : Long.MAX_VALUE;
     }
 
     /** Whether it only reads. */

@@ -16,10 +16,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Serves {@code /health/live}, {@code /health/ready} and {@code /cluster} over HTTP. It is our own, as the JDK's server answers what it
+ * Serves health, {@code /cluster} and the pages of its {@link StatusSource} over HTTP and HTTPS. It is our own, as the JDK's server answers what it
  * refuses in HTML, which nothing can change.
  *
  * <p><b>Lifecycle.</b> From {@link #start} to {@link #close}. <b>Threading.</b> A virtual thread a connection; its methods are safe
@@ -34,6 +35,7 @@ public final class HttpStatusServer implements AutoCloseable {
     private final Security security;
     private final StatusHandler handler;
     private final HostPort boundAddress;
+    private final Semaphore answerMemory = new Semaphore(HttpLimits.ANSWER_MEBIBYTES);
     private final int maxConnections = HttpLimits.connections();
     private final Thread acceptor = Thread.ofVirtual().name("http-accept").unstarted(this::accept);
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
@@ -111,7 +113,7 @@ public final class HttpStatusServer implements AutoCloseable {
 
     private void serve(TlsSocket socket) {
         try (socket) {
-            new HttpConnection(socket, security, timer, handler).serve();
+            new HttpConnection(socket, security, timer, handler, answerMemory).serve();
         } catch (IOException | RejectedExecutionException e) {
             LOG.log(Level.DEBUG, () -> "a connection to the status server ended: " + e.getMessage());
         } finally {

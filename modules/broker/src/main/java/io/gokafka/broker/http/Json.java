@@ -1,13 +1,17 @@
 package io.gokafka.broker.http;
 
-import java.util.List;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Writes values as JSON (RFC 8259): maps in their iteration order, lists, strings, whole numbers, booleans; an empty optional is
- * {@code null}. Anything else is written as its text. A few dozen lines, as the image holds no JSON library in its boot layer.
+ * Writes values as JSON (RFC 8259): maps in their iteration order, records by the names of their components, collections, strings,
+ * numbers, booleans; constants of enums in lower case; an empty optional is {@code null}. Anything else is written as its text.
  */
 public final class Json {
     private final StringBuilder out = new StringBuilder();
@@ -24,7 +28,7 @@ public final class Json {
     private void value(Object value) {
         switch (value) {
             case Map<?, ?> map -> object(map);
-            case List<?> list -> array(list);
+            case Collection<?> list -> array(list);
             case Optional<?> optional when optional.isEmpty() -> out.append("null");
             case Optional<?> optional -> value(optional.get());
             case OptionalLong number when number.isEmpty() -> out.append("null");
@@ -32,8 +36,26 @@ public final class Json {
             case Integer number -> out.append(number.intValue());
             case Long number -> out.append(number.longValue());
             case Boolean flag -> out.append(flag.booleanValue());
+            case Double number -> out.append(Math.round(number * 100) / 100.0);
+            case Enum<?> constant ->
+                string(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            case BrokerId _, HostPort _ -> string(value.toString());
+            case java.lang.Record fields -> object(components(fields));
             default -> string(value.toString());
         }
+    }
+
+    private static Map<String, Object> components(java.lang.Record fields) {
+        Map<String, Object> all = new LinkedHashMap<>();
+        for (var component : fields.getClass().getRecordComponents()) {
+            try {
+                component.getAccessor().setAccessible(true);
+                all.put(component.getName(), component.getAccessor().invoke(fields));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(component + " cannot be read", e);
+            }
+        }
+        return all;
     }
 
     private void object(Map<?, ?> map) {
@@ -49,7 +71,7 @@ public final class Json {
         out.append('}');
     }
 
-    private void array(List<?> list) {
+    private void array(Collection<?> list) {
         out.append('[');
         String separator = "";
         for (Object item : list) {

@@ -30,8 +30,11 @@ final class StatusHandler {
             return switch (request.path()) {
                 case "/health/live", "/health/ready", "/cluster" -> resource(request);
                 default ->
-                    HttpAnswer.error(
-                            "404 Not Found", "there is nothing here; try /health/live, /health/ready or /cluster");
+                    source.page(request)
+                            .map(page -> page.compressedFor(request))
+                            .orElseGet(() -> HttpAnswer.error(
+                                    "404 Not Found",
+                                    "there is nothing here; try /, /metrics, /health/live, /health/ready or /cluster"));
             };
         } catch (RequestException e) {
             return HttpLogin.refusal(e, request);

@@ -1,5 +1,8 @@
 package io.gokafka.broker.http;
 
+import io.gokafka.api.request.RequestException;
+import java.util.Optional;
+
 /**
  * What the status server tells of its broker.
  *
@@ -12,4 +15,13 @@ public interface StatusSource {
 
     /** The cluster as this broker knows it. */
     ClusterView cluster();
+
+    /**
+     * Answers any other path; empty when there is nothing. Unlike the methods above, it may wait.
+     *
+     * @throws RequestException when the request is refused
+     */
+    default Optional<HttpAnswer> page(HttpRequest request) throws InterruptedException {
+        return Optional.empty();
+    }
 }

@@ -8,6 +8,7 @@ import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
+import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.IntegrityKeys;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.group.GroupClock;
@@ -50,6 +51,8 @@ import io.gokafka.broker.request.RequestHandlers;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.survey.LocalUsage;
+import io.gokafka.broker.survey.Surveyor;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.transaction.TransactionSettings;
@@ -91,6 +94,7 @@ final class BrokerCore implements AutoCloseable {
     private final ClusterMetadata metadata;
     private final Peers peers;
     private final BrokerSecurity security;
+    private final TopicIndex topics;
 
     BrokerCore(
             BrokerConfig config,
@@ -103,6 +107,7 @@ final class BrokerCore implements AutoCloseable {
             TopicIndex topics,
             BrokerSecurity security) {
         this.security = security;
+        this.topics = topics;
         this.config = config;
         this.plugins = plugins;
         this.identity = identity;
@@ -130,12 +135,14 @@ final class BrokerCore implements AutoCloseable {
             DataDirectory directory,
             Map<String, HostPort> endpoints,
             StatusView status,
+            Monitoring monitoring,
             RunningBroker running,
             String version) {
         BrokerId self = config.id();
         MetadataLeader leader = new MetadataLeader(self, metadata, peers);
         ClusterDirectory cluster = new ClusterDirectory(self, identity.clusterId(), metadata, hosted, consensus);
         status.wire(cluster, metadata, hosted);
+        topics.adviseBy(cluster);
         storage.onFailure(why -> storageFailed(why, running));
         parts.add("disk space", Worker.start("disk-space", DISK_LOOK, space::look));
         parts.add(
@@ -215,8 +222,23 @@ final class BrokerCore implements AutoCloseable {
                 config.topics().autoCreate(),
                 security);
 
-        Membership membership =
-                parts.add("membership", new Membership(directory, endpoints, metadata, consensus, leader));
+        LocalUsage usage =
+                new LocalUsage(version, hosted, space, monitoring.meters()::traffic, security, InstantSource.system());
+        parts.add(
+                "surveys",
+                monitoring.start(
+                        new Surveyor.Sources(self, metadata, cluster, usage, peers, InstantSource.system()),
+                        reports::electionsWon,
+                        status));
+        Membership membership = parts.add(
+                "membership",
+                new Membership(
+                        directory,
+                        endpoints,
+                        metadata,
+                        consensus,
+                        leader,
+                        plugins.settings().get(IdentityKeys.RACK)));
         var _ = membership
                 .removed()
                 .thenRun(

@@ -18,8 +18,10 @@ import io.gokafka.api.transport.TransportContext;
 import io.gokafka.api.transport.TransportException;
 import io.gokafka.api.transport.TransportProvider;
 import io.gokafka.broker.config.BrokerConfig;
+import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.http.HttpStatusServer;
+import io.gokafka.broker.metrics.Meters;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
@@ -82,7 +84,8 @@ public final class BrokerStartup {
         StatusView status = new StatusView(self);
         BrokerSecurity security =
                 parts.add("security", new BrokerSecurity(plugins.settings(), router::isOpen, InstantSource.system()));
-        listen(status, security);
+        Monitoring monitoring = new Monitoring(plugins.settings(), router, topics, security);
+        listen(status, security, monitoring.meters());
         ClientTransport connections = parts.add("connections", plugins.connect(security.toPeers()));
         Identity identity = identity(directory, connections, security.toPeers());
         Storage storage = parts.add(
@@ -90,26 +93,31 @@ public final class BrokerStartup {
                 new StorageRepair(directory, identity, Clock.systemUTC())
                         .open(folder -> plugins.storage()
                                 .open(new StorageContext(folder, plugins.settings(), Clock.systemUTC()))));
-        Consensus consensus = parts.add("consensus", startConsensus(identity, security.ports()));
+        Consensus consensus =
+                parts.add("consensus", monitoring.meters().watch(startConsensus(identity, security.ports())));
         BrokerInfo info = new BrokerInfo(self, 0, endpoints, true);
         RunningBroker running = new RunningBroker(info, config.dataDirectory(), parts);
         BrokerCore core =
                 new BrokerCore(config, plugins, identity, storage, consensus, connections, router, topics, security);
         parts.add("core", core);
         directory.store(identity); // of a new cluster only now: a start that has failed by here founds none
-        core.start(directory, endpoints, status, running, version);
+        core.start(directory, endpoints, status, monitoring, running, version);
         LOG.log(Level.INFO, "broker {0} of cluster {1} runs: {2}", self, identity.clusterId(), endpoints);
         return running;
     }
 
-    private void listen(StatusView status, BrokerSecurity security) {
-        Requests guarded = security.guard(router, topics);
+    private void listen(StatusView status, BrokerSecurity security, Meters meters) {
+        Requests guarded = meters.watch(security.guard(router, topics));
         OpenPorts open = security.openPorts();
         HttpStatusServer http = parts.add(
                 "status server", HttpStatusServer.start(config.listeners().http(), status, security.ports()));
         for (TransportProvider provider : plugins.transports()) {
             TransportContext context = new TransportContext(
-                    guarded, plugins.settings(), config.limits().maxRequestBytes(), topics, security.ports());
+                    guarded,
+                    plugins.settings(),
+                    config.limits().maxRequestBytes(),
+                    topics,
+                    meters.watch(provider.name(), security.ports()));
             Transport transport = parts.add("transport " + provider.name(), provider.start(context));
             endpoints.put(provider.name(), transport.advertisedAddress());
             transport.namedListeners().forEach((name, address) -> endpoints.put(provider.name() + "." + name, address));
@@ -146,7 +154,8 @@ public final class BrokerStartup {
                 endpoints,
                 plugins.betweenBrokers().name(),
                 directory.directoryId(),
-                ClusterJoin.PATIENCE);
+                ClusterJoin.PATIENCE,
+                plugins.settings().get(IdentityKeys.RACK));
         if (config.joinAddresses().isEmpty()) {
             return join.bootstrap();
         }

@@ -42,6 +42,7 @@ final class ClusterJoin {
     private final String transport;
     private final UUID directory;
     private final Duration patience;
+    private final Optional<String> rack;
 
     ClusterJoin(
             BrokerId self,
@@ -49,7 +50,9 @@ final class ClusterJoin {
             Map<String, HostPort> endpoints,
             String transport,
             UUID directory,
-            Duration patience) {
+            Duration patience,
+            Optional<String> rack) {
+        this.rack = rack;
         this.self = self;
         this.storage = storage;
         this.endpoints = endpoints;
@@ -73,7 +76,7 @@ final class ClusterJoin {
     Identity join(List<HostPort> addresses, ClientTransport connections, Optional<Tls> tls)
             throws InterruptedException {
         JoinCluster request =
-                new JoinCluster(self, directory, endpoints, Optional.empty(), FeatureLevel.NEWEST.number());
+                new JoinCluster(self, directory, endpoints, Optional.empty(), FeatureLevel.NEWEST.number(), rack);
         long deadline = System.nanoTime() + patience.toNanos();
         String problem = "nobody answered";
         while (System.nanoTime() < deadline) {

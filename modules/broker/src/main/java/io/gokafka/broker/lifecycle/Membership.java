@@ -32,6 +32,7 @@ final class Membership implements AutoCloseable {
 
     private final DataDirectory directory;
     private final Map<String, HostPort> endpoints;
+    private final Optional<String> rack;
     private final ClusterMetadata metadata;
     private final Consensus consensus;
     private final MetadataLeader leader;
@@ -45,7 +46,9 @@ final class Membership implements AutoCloseable {
             Map<String, HostPort> endpoints,
             ClusterMetadata metadata,
             Consensus consensus,
-            MetadataLeader leader) {
+            MetadataLeader leader,
+            Optional<String> rack) {
+        this.rack = rack;
         this.directory = directory;
         this.endpoints = Map.copyOf(endpoints);
         this.metadata = metadata;
@@ -76,6 +79,9 @@ final class Membership implements AutoCloseable {
         if (image.broker(identity().broker()).isPresent()) {
             seenAsMember = true;
             followPeers(image);
+            if (image.lacksRack(identity().broker(), rack)) {
+                register(); // the cluster has come to know racks since
+            }
         } else if (seenAsMember) {
             removed.complete(null);
         }
@@ -92,7 +98,8 @@ final class Membership implements AutoCloseable {
                 identity.directory(),
                 endpoints,
                 Optional.of(identity.clusterId()),
-                FeatureLevel.NEWEST.number());
+                FeatureLevel.NEWEST.number(),
+                rack);
         try {
             JoinCluster.Result joined = leader.applyRepeatable(
                     request,

@@ -2,9 +2,12 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.broker.console.Site;
 import io.gokafka.broker.hosting.Absence;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.http.ClusterView;
+import io.gokafka.broker.http.HttpAnswer;
+import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.http.Readiness;
 import io.gokafka.broker.http.StatusSource;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -25,6 +28,7 @@ final class StatusView implements StatusSource {
 
     private final BrokerId self;
     private volatile @Nullable Sources sources;
+    private volatile @Nullable Site site;
     private volatile Readiness readiness = new Readiness.NotReady("starting up");
 
     StatusView(BrokerId self) {
@@ -33,6 +37,19 @@ final class StatusView implements StatusSource {
 
     void wire(ClusterDirectory directory, ClusterMetadata metadata, HostedPartitions hosted) {
         sources = new Sources(directory, metadata, hosted);
+    }
+
+    void serve(Site pages) {
+        site = pages;
+    }
+
+    @Override
+    public Optional<HttpAnswer> page(HttpRequest request) throws InterruptedException {
+        Site pages = site;
+        return pages == null
+                ? Optional.of(
+                        HttpAnswer.error("503 Service Unavailable", "the broker is starting up; try again in a moment"))
+                : pages.answer(request);
     }
 
     void set(Readiness now) {

@@ -3,6 +3,7 @@ package io.gokafka.broker.metadata;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.Racks;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
@@ -49,8 +50,9 @@ final class ClusterDecisions {
         if (present.isEmpty()) { // members may have got each other's: the other one will tell of its own, too
             refuseTakenAddress(image, request);
         }
+        List<ClusterRecord> changes = new ArrayList<>(rackChange(image, request));
         if (present.isPresent() && present.get().endpoints().equals(request.endpoints())) {
-            return Decision.unchanged(true);
+            return decision(changes, true);
         }
         if (present.isEmpty()
                 && request.clusterId().isPresent()
@@ -63,9 +65,19 @@ final class ClusterDecisions {
         }
         boolean draining = present.map(BrokerRegistered::draining).orElse(false);
         int number = present.map(BrokerRegistered::number).orElseGet(state::nextNumber);
-        return decision(
-                List.of(new BrokerRegistered(request.id(), number, request.directory(), request.endpoints(), draining)),
-                true);
+        changes.addFirst(
+                new BrokerRegistered(request.id(), number, request.directory(), request.endpoints(), draining));
+        return decision(changes, true);
+    }
+
+    private static List<ClusterRecord> rackChange(ClusterImage image, JoinCluster request) {
+        if (!request.rack().map(Racks::isName).orElse(true)) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST, "a rack's name has 1 to 128 characters and no control character");
+        }
+        return image.lacksRack(request.id(), request.rack())
+                ? List.of(new ClusterRecord.RackSet(request.id(), request.rack()))
+                : List.of();
     }
 
     private static void refuseTakenAddress(ClusterImage image, JoinCluster request) {

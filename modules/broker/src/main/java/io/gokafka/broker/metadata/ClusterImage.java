@@ -20,6 +20,7 @@ import java.util.UUID;
  * @param secret by what brokers know each other; empty before the level that brings it
  * @param groupConfigs what is set for consumer groups, by their names; none is empty
  * @param security users, rules and quotas
+ * @param racks of the brokers that have one
  */
 public record ClusterImage(
         List<ClusterRecord.BrokerRegistered> brokers,
@@ -30,7 +31,8 @@ public record ClusterImage(
         FeatureLevel level,
         Optional<ClusterSecret> secret,
         Map<String, Map<String, String>> groupConfigs,
-        SecurityImage security) {
+        SecurityImage security,
+        Map<BrokerId, String> racks) {
 
     /** Before anything is known. */
     public static final ClusterImage EMPTY = new ClusterImage(List.of(), Map.of(), Map.of(), Map.of(), 0);
@@ -51,7 +53,8 @@ public record ClusterImage(
                 FeatureLevel.BASE,
                 Optional.empty(),
                 Map.of(),
-                SecurityImage.EMPTY);
+                SecurityImage.EMPTY,
+                Map.of());
     }
 
     /**
@@ -165,6 +168,16 @@ public record ClusterImage(
     /** A member by its name. */
     public Optional<ClusterRecord.BrokerRegistered> broker(BrokerId id) {
         return brokers.stream().filter(b -> b.id().equals(id)).findFirst();
+    }
+
+    /** The rack of a member. */
+    public Optional<String> rack(BrokerId id) {
+        return Optional.ofNullable(racks.get(id));
+    }
+
+    /** Whether a broker's rack is another than this, and the cluster can note that. */
+    public boolean lacksRack(BrokerId id, Optional<String> rack) {
+        return level.includes(FeatureLevel.RACKS) && !rack(id).equals(rack);
     }
 
     /** A topic by its name. */

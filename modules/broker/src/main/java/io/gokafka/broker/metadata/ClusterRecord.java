@@ -9,6 +9,7 @@ import io.gokafka.api.security.ScramCredential;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** A change of the cluster's metadata; {@link ClusterRecordCodec} says how it is written. */
@@ -157,4 +158,7 @@ public sealed interface ClusterRecord {
 
     /** An entity has these quotas from now on, or none. */
     record QuotasChanged(QuotaEntity entity, Map<QuotaType, Double> quotas) implements ClusterRecord {}
+
+    /** A broker stands in this rack from now on, or in none. */
+    record RackSet(BrokerId broker, Optional<String> rack) implements ClusterRecord {}
 }

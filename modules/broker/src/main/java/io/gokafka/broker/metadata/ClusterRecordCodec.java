@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -130,6 +131,11 @@ final class ClusterRecordCodec {
                 writeConfigs(out, r.configs());
                 yield RecordKind.GROUP_CONFIGURED;
             }
+            case ClusterRecord.RackSet r -> {
+                out.writeUTF(r.broker().value());
+                out.writeUTF(r.rack().orElse(""));
+                yield RecordKind.RACK_SET;
+            }
             case ClusterRecord.AclsChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.UserChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.QuotasChanged r -> SecurityCodec.write(r, out);
@@ -153,6 +159,8 @@ final class ClusterRecordCodec {
             case LEVEL_RAISED -> new LevelRaised(FeatureLevel.used(in.readInt()));
             case SECRET_SET -> new SecretSet(new ClusterSecret(readBytes(in)));
             case GROUP_CONFIGURED -> new GroupConfigured(in.readUTF(), readConfigs(in));
+            case RACK_SET ->
+                new ClusterRecord.RackSet(readId(in), Optional.of(in.readUTF()).filter(rack -> !rack.isEmpty()));
             case ACLS_CHANGED -> SecurityCodec.readAcls(in);
             case USER_CHANGED -> SecurityCodec.readUser(in);
             case QUOTAS_CHANGED -> SecurityCodec.readQuotas(in);

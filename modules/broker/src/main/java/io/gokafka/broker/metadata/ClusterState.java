@@ -55,6 +55,7 @@ public final class ClusterState implements ReplicatedState {
     private final Map<PartitionKey, Leader> leaders = new HashMap<>();
     private final GroupConfigs groupConfigs = new GroupConfigs();
     private final SecurityState security = new SecurityState();
+    private final Map<BrokerId, String> racks = new HashMap<>();
     private FeatureLevel level = FeatureLevel.BASE;
     private @Nullable ClusterSecret secret;
     private long nextProducerId;
@@ -89,7 +90,8 @@ public final class ClusterState implements ReplicatedState {
                     level,
                     Optional.ofNullable(secret),
                     groupConfigs.view(),
-                    security.view());
+                    security.view(),
+                    Map.copyOf(racks));
             published = image;
         }
         return image;
@@ -107,7 +109,12 @@ public final class ClusterState implements ReplicatedState {
                 brokers.put(r.id(), r);
                 lastNumber = Math.max(lastNumber, r.number());
             }
-            case BrokerRemoved r -> brokers.remove(r.id());
+            case BrokerRemoved r -> {
+                brokers.remove(r.id());
+                racks.remove(r.id());
+            }
+            case ClusterRecord.RackSet r ->
+                r.rack().ifPresentOrElse(rack -> racks.put(r.broker(), rack), () -> racks.remove(r.broker()));
             case TopicCreated r -> {
                 topics.put(r.name(), new Topic(r));
                 names.put(r.id(), r.name());
@@ -169,6 +176,7 @@ public final class ClusterState implements ReplicatedState {
         }
         records.addAll(groupConfigs.records());
         records.addAll(security.records());
+        racks.forEach((broker, rack) -> records.add(new ClusterRecord.RackSet(broker, Optional.of(rack))));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeInt(lastNumber);
@@ -190,6 +198,7 @@ public final class ClusterState implements ReplicatedState {
         leaders.clear();
         groupConfigs.clear();
         security.clear();
+        racks.clear();
         level = FeatureLevel.BASE;
         secret = null;
         nextProducerId = 0;

@@ -24,7 +24,8 @@ enum RecordKind {
     GROUP_CONFIGURED(13, 1, FeatureLevel.GROUP_CONFIGS),
     ACLS_CHANGED(14, 1, FeatureLevel.SECURITY),
     USER_CHANGED(15, 1, FeatureLevel.SECURITY),
-    QUOTAS_CHANGED(16, 1, FeatureLevel.SECURITY);
+    QUOTAS_CHANGED(16, 1, FeatureLevel.SECURITY),
+    RACK_SET(17, 1, FeatureLevel.RACKS);
 
     private static final RecordKind[] ALL = values();
 

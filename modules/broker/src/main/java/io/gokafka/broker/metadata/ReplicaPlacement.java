@@ -17,12 +17,14 @@ import java.util.Set;
  */
 final class ReplicaPlacement {
     private final List<BrokerId> candidates;
+    private final Map<BrokerId, String> racks;
     private final Map<BrokerId, Integer> replicas = new HashMap<>();
     private final Map<BrokerId, Integer> preferred = new HashMap<>();
 
     /** A placement onto some brokers, in the order of their numbers, as the image has it now. */
     ReplicaPlacement(ClusterImage image, List<BrokerId> candidates) {
         this.candidates = List.copyOf(candidates);
+        this.racks = image.racks();
         image.topics().values().forEach(t -> t.placements().forEach(p -> count(p.replicas())));
     }
 
@@ -38,11 +40,13 @@ final class ReplicaPlacement {
     /** Adds replicas to a partition as far as there are brokers, and chooses its preferred leader anew. */
     List<BrokerId> extend(List<BrokerId> present, int replicationFactor) {
         Set<BrokerId> chosen = new HashSet<>(present);
-        candidates.stream()
-                .filter(b -> !present.contains(b))
-                .sorted(Comparator.comparingInt(this::replicasOf))
-                .limit(Math.max(0, replicationFactor - present.size()))
-                .forEach(chosen::add);
+        for (int missing = replicationFactor - present.size(); missing > 0; missing--) {
+            candidates.stream()
+                    .filter(b -> !chosen.contains(b))
+                    .min(Comparator.<BrokerId>comparingLong(b -> inSameRack(b, chosen))
+                            .thenComparingInt(this::replicasOf))
+                    .ifPresent(chosen::add);
+        }
         uncount(present);
         List<BrokerId> ordered = new ArrayList<>(chosen);
         ordered.sort(Comparator.comparingInt(this::preferredOf)
@@ -72,6 +76,14 @@ final class ReplicaPlacement {
         if (!placed.isEmpty()) {
             preferred.merge(placed.getFirst(), -1, Integer::sum);
         }
+    }
+
+    /** Racks count before load. A broker without a rack is taken to stand alone. */
+    private long inSameRack(BrokerId broker, Set<BrokerId> others) {
+        String rack = racks.get(broker);
+        return rack == null
+                ? 0
+                : others.stream().filter(other -> rack.equals(racks.get(other))).count();
     }
 
     private int replicasOf(BrokerId broker) {

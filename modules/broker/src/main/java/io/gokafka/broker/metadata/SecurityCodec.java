@@ -100,14 +100,14 @@ final class SecurityCodec {
     }
 
     /** A boolean, and the text if it is true. */
-    static void writeOptional(Optional<String> text, DataOutputStream out) throws IOException {
+    private static void writeOptional(Optional<String> text, DataOutputStream out) throws IOException {
         out.writeBoolean(text.isPresent());
         if (text.isPresent()) {
             out.writeUTF(text.get());
         }
     }
 
-    static Optional<String> readOptional(DataInputStream in) throws IOException {
+    private static Optional<String> readOptional(DataInputStream in) throws IOException {
         return in.readBoolean() ? Optional.of(in.readUTF()) : Optional.empty();
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * @param <Q> the request
  * @param <R> the answer
  */
-interface BlockingHandler<Q extends Request<R>, R extends Response> extends Handler<Q, R> {
+public interface BlockingHandler<Q extends Request<R>, R extends Response> extends Handler<Q, R> {
     /** Answers, however long that takes. */
     R answer(Q request, RequestContext context) throws InterruptedException;
 

@@ -7,6 +7,7 @@ import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.transport.ReadAdvice;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.ReplicaReport;
 import io.gokafka.broker.hosting.ReplicaWatch;
@@ -72,9 +73,14 @@ public final class ClusterDirectory {
         return metadata.image().broker(id).map(b -> describe(b, consensus.reachable()));
     }
 
-    private static BrokerInfo describe(BrokerRegistered broker, Set<BrokerId> reachable) {
+    private BrokerInfo describe(BrokerRegistered broker, Set<BrokerId> reachable) {
         return new BrokerInfo(
-                broker.id(), broker.number(), broker.endpoints(), reachable.contains(broker.id()), broker.draining());
+                broker.id(),
+                broker.number(),
+                broker.endpoints(),
+                reachable.contains(broker.id()),
+                broker.draining(),
+                metadata.image().rack(broker.id()));
     }
 
     /** Whether a broker can be reached from here. */
@@ -144,6 +150,27 @@ public final class ClusterDirectory {
                                 && reason(key, replica, last.map(ClusterImage.Leader::broker))
                                         .isEmpty())
                         .toList());
+    }
+
+    /** Where a reader in a rack should read a partition. Among several replicas there, partitions take turns. */
+    ReadAdvice advise(String name, int number, String rack) {
+        ClusterImage image = metadata.image();
+        Optional<ClusterImage.Topic> topic = image.topic(name).filter(t -> number >= 0 && number < t.partitionCount());
+        if (topic.isEmpty() || !image.racks().containsValue(rack)) {
+            return new ReadAdvice.Leader();
+        }
+        Metadata.Partition partition = describe(topic.get(), number, consensus.reachable(), true);
+        List<BrokerId> near = partition.available().stream()
+                .filter(id -> rack.equals(image.racks().get(id)))
+                .toList();
+        if (!partition.leader().equals(Optional.of(self))) {
+            return partition.leader().isPresent() && near.contains(self)
+                    ? new ReadAdvice.Here()
+                    : new ReadAdvice.NotHere();
+        }
+        Optional<BrokerInfo> follower =
+                near.isEmpty() || near.contains(self) ? Optional.empty() : broker(near.get(number % near.size()));
+        return follower.isPresent() ? new ReadAdvice.Follower(follower.get()) : new ReadAdvice.Leader();
     }
 
     /** Why the replicas of a partition do not take part that do not, for people; none when all do. */

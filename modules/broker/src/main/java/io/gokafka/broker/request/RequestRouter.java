@@ -33,8 +33,8 @@ public final class RequestRouter implements Requests {
         handlers.put(kind, handler);
     }
 
-    /** Adds a handler that may wait. */
-    <Q extends Request<R>, R extends Response> void addBlocking(Class<Q> kind, BlockingHandler<Q, R> handler) {
+    /** Adds a handler that may wait; before {@link #open}. */
+    public <Q extends Request<R>, R extends Response> void addBlocking(Class<Q> kind, BlockingHandler<Q, R> handler) {
         add(kind, handler);
     }
 

@@ -1,10 +1,13 @@
 package io.gokafka.broker.request;
 
+import io.gokafka.api.transport.ReadAdvice;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterImage.Topic;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The topics as this broker knows them, for transports. Transports listen before the core runs; until then there is no topic.
@@ -12,6 +15,7 @@ import java.util.function.Supplier;
  * <p>Threading: safe for use by several threads.
  */
 public final class TopicIndex implements TopicDirectory {
+    private volatile @Nullable ClusterDirectory cluster;
     private volatile Supplier<ClusterImage> images = () -> ClusterImage.EMPTY;
 
     /** Makes an empty one. */
@@ -34,5 +38,16 @@ public final class TopicIndex implements TopicDirectory {
 
     private static Topic describe(ClusterImage.Topic topic) {
         return new Topic(topic.name(), topic.id(), topic.partitionCount());
+    }
+
+    /** Takes leaders and replicas from there. */
+    public void adviseBy(ClusterDirectory directory) {
+        cluster = directory;
+    }
+
+    @Override
+    public ReadAdvice advise(String topic, int partition, String rack) {
+        ClusterDirectory known = cluster;
+        return known == null ? new ReadAdvice.Leader() : known.advise(topic, partition, rack);
     }
 }

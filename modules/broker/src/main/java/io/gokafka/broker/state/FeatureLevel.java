@@ -37,7 +37,10 @@ public enum FeatureLevel {
     TRANSACTIONS(4, Map.of("transaction.version", 2)),
 
     /** The metadata has users, rules and quotas. */
-    SECURITY(5, Map.of());
+    SECURITY(5, Map.of()),
+
+    /** The metadata has the racks of brokers. */
+    RACKS(6, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];

@@ -40,7 +40,7 @@ class ClusterJoinTest {
     private final ClusterJoin join = join(Duration.ofSeconds(30));
 
     private static ClusterJoin join(Duration patience) {
-        return new ClusterJoin(SELF, "file", ENDPOINTS, "grpc", UUID.randomUUID(), patience);
+        return new ClusterJoin(SELF, "file", ENDPOINTS, "grpc", UUID.randomUUID(), patience, Optional.empty());
     }
 
     @Test

@@ -18,6 +18,11 @@ final class BrokerViews {
     static BrokerId id(Invocation invocation) {
         String id = invocation.plain().required("ID");
         invocation.plain().end();
+        return named(id);
+    }
+
+    /** The id that the user has typed. */
+    static BrokerId named(String id) {
         try {
             return new BrokerId(id);
         } catch (IllegalArgumentException e) {
@@ -58,5 +63,6 @@ final class BrokerViews {
                 .object();
         new TreeMap<>(broker.endpoints()).forEach((name, address) -> json.field(name, address.toString()));
         json.endObject();
+        broker.rack().ifPresent(rack -> json.field("rack", rack));
     }
 }

@@ -61,6 +61,9 @@ final class BrokersListCommand implements Command {
         if (levels.areTold()) {
             headings.addAll(List.of("LEVEL", "KNOWS"));
         }
+        if (hasRacks(cluster)) {
+            headings.add("RACK");
+        }
         headings.add("ADDRESSES");
         Table table = Table.of(headings.toArray(String[]::new));
         cluster.brokers().forEach(b -> table.row(cells(cluster, levels, b)));
@@ -79,6 +82,9 @@ final class BrokersListCommand implements Command {
         if (levels.areTold()) {
             cells.add(levels.used());
             cells.add(levels.known(broker.id()).map(String::valueOf).orElse(""));
+        }
+        if (hasRacks(cluster)) {
+            cells.add(broker.rack().orElse(""));
         }
         cells.add(BrokerViews.addresses(broker));
         return cells.toArray();
@@ -125,5 +131,9 @@ final class BrokersListCommand implements Command {
                 .flatMap(t -> t.partitions().stream())
                 .filter(p -> p.replicas().contains(broker.id()))
                 .count();
+    }
+
+    private static boolean hasRacks(Metadata.Result cluster) {
+        return cluster.brokers().stream().anyMatch(broker -> broker.rack().isPresent());
     }
 }

@@ -33,7 +33,8 @@ final class BrokersRemoveCommand implements Command {
     }
 
     private void remove(Invocation invocation, BrokerId id) {
-        try (GokafkaClient client = connection.connect(invocation, PATIENCE)) {
+        try (GokafkaClient client = connection.connect(invocation, PATIENCE);
+                MoveProgress _ = new MoveProgress(client, invocation.terminal(), _ -> true)) {
             client.brokers().remove(id);
         }
         output.showLine(

@@ -170,7 +170,8 @@ final class ClusterCommand implements Command {
         String gokafka = shown(launcher);
         HostPort first = nodes.getFirst().grpc();
         out.text("\nA cluster of " + nodes.size() + (nodes.size() == 1 ? " broker" : " brokers") + " is ready:\n\n"
-                + table.render() + "\nNow, in another terminal:\n\n"
+                + table.render() + "\nThe console: http://" + nodes.getFirst().http() + "/\n"
+                + "\nNow, in another terminal:\n\n"
                 + "  " + gokafka + " produce " + first + " greetings 0 \"first message\"\n"
                 + "  " + gokafka + " consume " + first + " greetings 0\n"
                 + "  " + gokafka + " brokers list --bootstrap-server " + first + "\n"

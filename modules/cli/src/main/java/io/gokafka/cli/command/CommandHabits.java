@@ -50,7 +50,8 @@ final class CommandHabits {
             gokafka produce TOPIC VALUE: send publish write
             gokafka cluster for several brokers on this machine, or gokafka server for one: start run up \
             kafka-server-start
-            gokafka brokers list or gokafka topics list: -L status health info metadata kafka-metadata-quorum
+            gokafka brokers list or gokafka topics list: -L info metadata kafka-metadata-quorum
+            gokafka status: health
             gokafka topics list, gokafka groups list or gokafka brokers list: list ls
             gokafka topics settings NAME or gokafka topics alter NAME --config KEY=VALUE: configs kafka-configs
             gokafka topics move NAME --partition N --to ID,ID: kafka-reassign-partitions

@@ -14,6 +14,7 @@ public final class Commands {
             new CommandSpec("cluster", "", "start several brokers on this machine, as one cluster"),
             new CommandSpec("server", "", "start a broker"),
             new CommandSpec("join", "ADDRESS", "start a broker and join the cluster that this address belongs to"),
+            new CommandSpec("status", "", "show the cluster at a glance, and what needs attention"),
             new CommandSpec("produce", "[BOOTSTRAP] TOPIC [PARTITION] [VALUE]", "write records to a topic"),
             new CommandSpec("consume", "[BOOTSTRAP] TOPIC [PARTITION]", "read records from a topic"),
             new CommandSpec("topics create", "NAME", "create a topic"),
@@ -41,6 +42,7 @@ public final class Commands {
             new CommandSpec("brokers list", "", "list the brokers of the cluster"),
             new CommandSpec("brokers describe", "ID", "show a broker's version, plugins, replicas and disk use"),
             new CommandSpec("brokers logs", "ID", "show what each log of a broker takes on its disk"),
+            new CommandSpec("brokers log-level", "ID [LEVEL]", "show or change how much a running broker logs"),
             new CommandSpec("brokers remove", "ID", "take a broker out of the cluster for good, or give that up"),
             new CommandSpec(
                     "secure init", "", "make a CA, certificates, an admin user, and configurations that use them"),
@@ -75,6 +77,7 @@ public final class Commands {
             case "cluster" -> new ClusterCommand();
             case "server" -> new ServerCommand();
             case "join" -> new JoinCommand();
+            case "status" -> new StatusCommand();
             case "produce" -> new ProduceCommand();
             case "consume" -> new ConsumeCommand();
             case "topics create" -> new TopicsCreateCommand();
@@ -101,6 +104,7 @@ public final class Commands {
             case "brokers list" -> new BrokersListCommand();
             case "brokers describe" -> new BrokersDescribeCommand();
             case "brokers logs" -> new BrokersLogsCommand();
+            case "brokers log-level" -> new BrokersLogLevelCommand();
             case "brokers remove" -> new BrokersRemoveCommand();
             case "secure init" -> new SecureInitCommand();
             case "secure renew" -> new SecureRenewCommand();

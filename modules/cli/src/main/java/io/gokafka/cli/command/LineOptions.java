@@ -110,6 +110,16 @@ final class LineOptions {
         return file == null ? terminal.in() : Files.newInputStream(file);
     }
 
+    /** How much of {@link #stream} is read, 0 to 1; 0 for what has no size. */
+    double partRead(InputStream in) {
+        try {
+            int left = file == null || !Files.isRegularFile(file) ? 0 : in.available(); // tells no more than 2 GiB
+            return file == null || left == 0 || left == Integer.MAX_VALUE ? 0 : 1 - (double) left / Files.size(file);
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+
     private RecordLines.Form form() {
         return new RecordLines.Form(file == null ? "standard input" : file.toString(), separator(), raw);
     }

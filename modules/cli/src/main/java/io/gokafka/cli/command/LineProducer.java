@@ -45,6 +45,7 @@ final class LineProducer {
         invocation.stop().onStop(() -> tell("stopped; " + deliveries.outcome()), Duration.ZERO);
         boolean returns;
         try (InputStream in = options.stream(terminal)) {
+            progress.estimateBy(() -> options.partRead(in));
             RecordLines lines = options.open(in);
             send(lines, key, deliveries);
             returns = lines.isOneLineWithReturns();

@@ -63,6 +63,11 @@ final class Reading {
     }
 
     void run() {
+        if (!plan.follow()) {
+            sink.estimateBy(() -> consumer.assignment().stream()
+                    .mapToLong(p -> Math.max(0, end(p) - consumer.position(p)))
+                    .sum());
+        }
         while (!stopped && !sink.isFull() && (plan.follow() || !atEnd())) {
             List<ConsumerRecord> records = consumer.poll(POLL);
             records.forEach(this::hand);

@@ -8,6 +8,7 @@ import io.gokafka.cli.text.Progress;
 import io.gokafka.cli.text.RecordJson;
 import io.gokafka.cli.text.RecordTemplate;
 import io.gokafka.client.ConsumerRecord;
+import java.util.function.LongSupplier;
 
 /** Writes consumed records out, up to a number of them, and says how far it is. For one thread. */
 final class RecordSink {
@@ -64,5 +65,10 @@ final class RecordSink {
 
     void end() {
         progress.end();
+    }
+
+    /** Adds an estimate to the progress, by how many records are still to be read. */
+    void estimateBy(LongSupplier left) {
+        progress.estimateBy(() -> (double) records / Math.min(limit, records + left.getAsLong()));
     }
 }

@@ -1,11 +1,13 @@
 package io.gokafka.cli.command;
 
 import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.Racks;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +38,7 @@ final class TopicsDescribeCommand implements Command {
                 invocation.out().text(heading(whole));
             }
             output.show(invocation.out(), () -> TopicViews.partitions(whole), json -> TopicViews.json(json, whole));
+            warnOfRacks(invocation, topic, new Racks(client.brokers().list()));
         }
         return ExitCode.OK;
     }
@@ -44,6 +47,17 @@ final class TopicsDescribeCommand implements Command {
         return ifAllowed(client.partitions()::moving).stream()
                 .filter(move -> move.topic().equals(topic))
                 .collect(Collectors.toMap(Reassignment::partition, move -> move));
+    }
+
+    private static void warnOfRacks(Invocation invocation, Metadata.Topic topic, Racks racks) {
+        invocation.out().flush();
+        topic.partitions()
+                .forEach(each -> racks.problem(each.replicas())
+                        .ifPresent(problem -> invocation
+                                .terminal()
+                                .err()
+                                .println(Texts.printable("warning: partition " + each.partition() + ": " + problem
+                                        + "; see 'gokafka topics move'"))));
     }
 
     private static String heading(TopicViews.Whole whole) {

@@ -38,6 +38,11 @@ final class BrokerLog {
         held.forEach((name, logger) -> logger.setLevel(levels.get(name)));
     }
 
+    /** Writes JSON from now on. */
+    static void writeJson() {
+        Arrays.stream(Logger.getLogger("").getHandlers()).forEach(handler -> handler.setFormatter(new JsonFormatter()));
+    }
+
     /** {@link java.util.logging.ConsoleHandler} would take a lock around the formatting, and its format from a file. */
     private static final class ErrorHandler extends Handler {
         private final PrintStream err;

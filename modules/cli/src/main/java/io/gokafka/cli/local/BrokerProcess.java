@@ -5,7 +5,9 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.broker.Broker;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.Installation;
+import io.gokafka.broker.config.LineFormat;
 import io.gokafka.broker.config.LoadedConfig;
+import io.gokafka.broker.config.MonitoringKeys;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ErrorReport;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.logging.LogRecord;
 import java.util.stream.Collectors;
 
 /** A broker in this process: it runs until a signal or a fault stops it. */
@@ -49,6 +52,10 @@ public final class BrokerProcess {
      * @param source where the configuration is from, for people
      */
     public ExitCode run(LoadedConfig config, String source) throws InterruptedException {
+        boolean isJson = config.settings().get(MonitoringKeys.LOG_FORMAT) == LineFormat.JSON;
+        if (isJson) {
+            BrokerLog.writeJson();
+        }
         dataDirectory(config).ifPresent(data -> {
             NewBroker.check(config, source, data);
             LOG.log(System.Logger.Level.INFO, "configuration: {0}; data: {1}", source, data);
@@ -62,7 +69,7 @@ public final class BrokerProcess {
         try {
             CompletableFuture.anyOf(broker.ready(), broker.terminated()).get();
             if (!broker.terminated().isDone()) {
-                terminal.out().line(readyLine(broker));
+                terminal.out().line(isJson ? asJson(readyLine(broker)) : readyLine(broker));
                 terminal.out().flush();
             }
             broker.terminated().get();
@@ -85,7 +92,14 @@ public final class BrokerProcess {
 
     /** Whether a line of a broker's output says that it serves requests. */
     static boolean isReadyLine(String line) {
-        return line.startsWith("gokafka ") && line.contains(READY);
+        return (line.startsWith("gokafka ") || line.contains("\"message\":\"gokafka ")) && line.contains(READY);
+    }
+
+    /** A container's log has standard output and standard error together. */
+    private static String asJson(String line) {
+        LogRecord entry = new LogRecord(java.util.logging.Level.INFO, line);
+        entry.setLoggerName(LOG.getName());
+        return new JsonFormatter().format(entry).strip();
     }
 
     private static String readyLine(Broker broker) {

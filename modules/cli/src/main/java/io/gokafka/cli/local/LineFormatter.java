@@ -35,12 +35,12 @@ final class LineFormatter extends Formatter {
     }
 
     /** The logger, or the class where it has no name: JGroups has such ones. */
-    private static String source(LogRecord entry) {
+    static String source(LogRecord entry) {
         String logger = entry.getLoggerName();
         return logger == null ? String.valueOf(entry.getSourceClassName()) : logger;
     }
 
-    private static String level(Level level) {
+    static String level(Level level) {
         if (level.intValue() >= Level.SEVERE.intValue()) {
             return "ERROR";
         }

@@ -2,6 +2,7 @@ package io.gokafka.cli.text;
 
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -22,6 +23,7 @@ public final class Progress {
     private final long began;
     private long due;
     private int width;
+    private DoubleSupplier done = () -> 0;
 
     /** Says nothing, and knows the time: for work at which somebody types. */
     public static Progress silent(PrintStream err, LongSupplier nanoClock) {
@@ -47,8 +49,8 @@ public final class Progress {
     /** Work was done; says so when it is time to. Cheap enough to be called for each record. */
     public void update(long records, long bytes) {
         if (isDue()) {
-            show(Amounts.plural(records, "record") + ", " + Amounts.bytes(bytes) + ", "
-                    + Amounts.rate(bytes, elapsed()));
+            show(Amounts.plural(records, "record") + ", " + Amounts.bytes(bytes) + ", " + Amounts.rate(bytes, elapsed())
+                    + estimate(done.getAsDouble()));
         }
     }
 
@@ -61,8 +63,23 @@ public final class Progress {
     public void update(String what, long bytes, long total) {
         if (isDue()) {
             int percent = (int) Math.clamp(100.0 * bytes / Math.max(1, total), 0, 99); // it says itself when it is done
-            show(bar(percent) + " " + what + ", " + Amounts.bytes(bytes) + ", " + Amounts.rate(bytes, elapsed()));
+            show(bar(percent) + " " + what + ", " + Amounts.bytes(bytes) + ", " + Amounts.rate(bytes, elapsed())
+                    + estimate((double) bytes / Math.max(1, total)));
         }
+    }
+
+    /** Adds an estimate to the counts of records, by the part of the work that is done: 0 to 1, and 0 when that is not known. */
+    public void estimateBy(DoubleSupplier part) {
+        done = part;
+    }
+
+    private String estimate(double part) {
+        return part > 0 && part < 1
+                ? ", about "
+                        + Amounts.span(
+                                Duration.ofSeconds((long) Math.ceil(elapsed().toMillis() / 1e3 * (1 - part) / part)))
+                        + " left"
+                : "";
     }
 
     private static String bar(int percent) {

@@ -3,6 +3,7 @@ package io.gokafka.client.producer;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Header;
+import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ErrorCode;

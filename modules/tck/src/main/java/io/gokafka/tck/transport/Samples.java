@@ -60,6 +60,7 @@ final class Samples {
         samples.addAll(KafkaGroupSamples.all());
         samples.addAll(TransactionSamples.all());
         samples.addAll(SecuritySamples.all());
+        samples.addAll(MonitoringSamples.all());
         return samples;
     }
 

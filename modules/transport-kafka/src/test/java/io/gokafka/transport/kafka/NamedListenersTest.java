@@ -35,7 +35,7 @@ class NamedListenersTest {
             127.0.0.1:0                     | ''                | does not begin with a name
             a://127.0.0.1                   | ''                | is not an address
             a://127.0.0.1:0,A://127.0.0.1:0 | ''                | is there twice
-            SASL_SSL://127.0.0.1:0          | ''                | no TLS and no login
+            SASL_SSL://127.0.0.1:0          | ''                | security is off
             a://:0                          | ''                | set 'kafka-advertised-listeners'
             a://127.0.0.1:0                 | b://example.org:1 | has no listener 'b'
             a://127.0.0.1:0                 | a://0.0.0.0:1     | no client can connect to

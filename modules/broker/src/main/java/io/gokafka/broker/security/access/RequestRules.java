@@ -16,6 +16,7 @@ import static io.gokafka.api.security.Right.transaction;
 import io.gokafka.api.LogId;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
@@ -36,7 +37,9 @@ import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeReplicas;
+import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeTransaction;
+import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.EndOfTerm;
@@ -133,6 +136,7 @@ record RequestRules(TopicRules topics) {
 
             case DescribeBroker _,
                     DescribeLogs _,
+                    DescribeStatus _,
                     DescribeReplicas _,
                     ListReassignments _,
                     DescribeAcls _,
@@ -148,9 +152,14 @@ record RequestRules(TopicRules topics) {
                         .ask(r);
             case AlterQuotas r ->
                 who.changes(cluster(ALTER_CONFIGS), Changes.of(r)).ask(r);
+            case AlterLogLevels r
+            when r.levels().isEmpty() -> who.needs(cluster(DESCRIBE_CONFIGS)).ask(r);
+            case AlterLogLevels r ->
+                who.changes(cluster(ALTER_CONFIGS), r.levels().toString()).ask(r);
             case AlterAcls r -> who.changesSecurity(Changes.of(r)).ask(r);
             case AlterUser r -> who.changesSecurity(List.of(Changes.of(r))).ask(r);
-            case JoinCluster _, ReportLeaders _ -> who.mustBeBroker().ask(request);
+            case JoinCluster _, ReportLeaders _, DescribeUsage _ ->
+                who.mustBeBroker().ask(request);
         };
     }
 

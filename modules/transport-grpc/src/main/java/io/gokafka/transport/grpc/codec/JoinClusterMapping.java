@@ -32,6 +32,7 @@ final class JoinClusterMapping
                 .putAllEndpoints(Values.writeEndpoints(request.endpoints()))
                 .setFeatureLevel(request.featureLevel());
         request.clusterId().ifPresent(message::setClusterId);
+        request.rack().ifPresent(message::setRack);
         return message.build();
     }
 
@@ -42,7 +43,8 @@ final class JoinClusterMapping
                 Values.readUuid(message.getDirectory()),
                 Values.readEndpoints(message.getEndpointsMap()),
                 message.hasClusterId() ? Optional.of(message.getClusterId()) : Optional.empty(),
-                message.getFeatureLevel());
+                message.getFeatureLevel(),
+                Values.text(message.hasRack(), message.getRack()));
     }
 
     @Override

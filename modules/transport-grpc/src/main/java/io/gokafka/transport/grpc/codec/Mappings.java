@@ -67,7 +67,10 @@ public final class Mappings {
             UserMappings.ALTER,
             UserMappings.DESCRIBE,
             QuotaMappings.ALTER,
-            QuotaMappings.DESCRIBE);
+            QuotaMappings.DESCRIBE,
+            MonitoringMappings.STATUS,
+            MonitoringMappings.USAGE,
+            MonitoringMappings.LOG_LEVELS);
 
     private static final Map<Class<?>, Mapping<?, ?, ?, ?>> BY_TYPE =
             ALL.stream().collect(Collectors.toMap(Mapping::type, Function.identity()));

@@ -19,8 +19,9 @@ final class Values {
     private Values() {}
 
     static Broker write(BrokerInfo broker) {
-        return Broker.newBuilder()
-                .setId(broker.id().value())
+        Broker.Builder message = Broker.newBuilder();
+        broker.rack().ifPresent(message::setRack);
+        return message.setId(broker.id().value())
                 .setNumber(broker.number())
                 .putAllEndpoints(writeEndpoints(broker.endpoints()))
                 .setAlive(broker.alive())
@@ -34,7 +35,8 @@ final class Values {
                 broker.getNumber(),
                 readEndpoints(broker.getEndpointsMap()),
                 broker.getAlive(),
-                broker.getLeaving());
+                broker.getLeaving(),
+                text(broker.hasRack(), broker.getRack()));
     }
 
     static List<Broker> writeBrokers(List<BrokerInfo> brokers) {

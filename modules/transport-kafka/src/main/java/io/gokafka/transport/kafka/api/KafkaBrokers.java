@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The brokers as a Kafka client sees them: by number, at their addresses for the listener that it has connected to. Immutable. */
 public final class KafkaBrokers {
@@ -41,8 +42,13 @@ public final class KafkaBrokers {
      * @param id its number
      * @param address where Kafka clients reach it
      * @param alive whether it could be reached
+     * @param rack null when it has none, as in Kafka's messages
      */
-    public record Node(int id, HostPort address, boolean alive) {}
+    public record Node(
+            int id,
+            HostPort address,
+            boolean alive,
+            @Nullable String rack) {}
 
     /** Those of an answer. */
     public static KafkaBrokers of(Metadata.Result metadata, Call call) {
@@ -73,7 +79,9 @@ public final class KafkaBrokers {
 
     /** A broker as a node; empty when it has no listener of this name. */
     public static Optional<Node> node(BrokerInfo broker, String endpoint) {
-        return broker.endpoint(endpoint).map(address -> new Node(broker.number(), address, broker.alive()));
+        return broker.endpoint(endpoint)
+                .map(address -> new Node(
+                        broker.number(), address, broker.alive(), broker.rack().orElse(null)));
     }
 
     /**

@@ -33,7 +33,7 @@ record ConfigTarget(byte type, String name) {
             throw new RequestException(ErrorCode.INVALID_REQUEST, "'" + name + "' is named twice in the request");
         }
         switch (type) {
-            case ConfigValues.TOPIC -> {}
+            case ConfigValues.TOPIC, ConfigValues.BROKER_LOGGER -> {}
             case ConfigValues.GROUP -> group(name);
             case ConfigValues.BROKER ->
                 throw new RequestException(
@@ -52,6 +52,10 @@ record ConfigTarget(byte type, String name) {
             boolean validateOnly,
             Call call) {
         checkNames(changes);
+        if (type == ConfigValues.BROKER_LOGGER) {
+            return requests.submit(BrokerLoggers.change(changes, validateOnly), call.context())
+                    .thenRun(() -> {});
+        }
         CompletableFuture<?> altered = type == ConfigValues.GROUP
                 ? requests.submit(new AlterGroupConfig(name, changes, replace, validateOnly), call.context())
                 : TuningSettings.alter(requests, new AlterTopicConfig(name, changes, replace, validateOnly), call);

@@ -73,6 +73,7 @@ final class DescribeClusterApi implements Api<DescribeClusterRequestData> {
                         .setBrokerId(node.id())
                         .setHost(node.address().host())
                         .setPort(node.address().port())
+                        .setRack(node.rack())
                         .setIsFenced(!node.alive())));
         return response;
     }

@@ -73,9 +73,14 @@ final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
                     : Errors.CLUSTER_AUTHORIZATION_FAILED;
             return CompletableFuture.completedFuture(result(resource).setErrorCode(error.code())); // none can be set
         }
+        CompletableFuture<List<DescribeConfigsResourceResult>> configs =
+                resource.resourceType() == ConfigValues.BROKER_LOGGER
+                        ? BrokerLoggers.describe(requests, call)
+                        : Answers.attempt(() -> requests.submit(read(resource, brokers), call.context()))
+                                .thenApply(settings -> configs(resource, settings.entries(), wanted));
         return Answers.map(
-                Answers.attempt(() -> requests.submit(read(resource, brokers), call.context())),
-                settings -> result(resource).setConfigs(configs(resource, settings.entries(), wanted)),
+                configs,
+                result(resource)::setConfigs,
                 failure -> result(resource)
                         .setErrorCode(KafkaErrors.of(failure.code()).code())
                         .setErrorMessage(failure.message()));

@@ -142,7 +142,8 @@ final class MetadataApi implements Api<MetadataRequestData> {
                         .add(new MetadataResponseBroker()
                                 .setNodeId(node.id())
                                 .setHost(node.address().host())
-                                .setPort(node.address().port())));
+                                .setPort(node.address().port())
+                                .setRack(node.rack())));
         boolean asked = request.includeTopicAuthorizedOperations();
         metadata.topics()
                 .forEach(topic -> response.topics()

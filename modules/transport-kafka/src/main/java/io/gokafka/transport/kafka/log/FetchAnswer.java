@@ -91,6 +91,7 @@ final class FetchAnswer {
         return new NodeEndpoint()
                 .setNodeId(node.id())
                 .setHost(node.address().host())
-                .setPort(node.address().port());
+                .setPort(node.address().port())
+                .setRack(node.rack());
     }
 }

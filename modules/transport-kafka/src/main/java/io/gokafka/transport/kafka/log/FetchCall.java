@@ -42,6 +42,7 @@ final class FetchCall {
     private final FetchContext.Readable context;
     private final TopicDirectory topics;
     private final Requests requests;
+    private final RackReads racks = new RackReads();
     private final CompletableFuture<FetchResponseData> answer = new CompletableFuture<>();
     private final Map<FetchWanted, Fetched> refused = new HashMap<>();
     private final SequencedMap<FetchWanted, String> named = new LinkedHashMap<>();
@@ -87,6 +88,9 @@ final class FetchCall {
             refused.put(wanted, FetchAnswer.refused(wanted, Errors.OFFSET_OUT_OF_RANGE));
         } else {
             named.put(wanted, name.get());
+            if (!request.rackId().isEmpty()) {
+                racks.note(wanted, topics.advise(name.get(), key.partition(), request.rackId()), call);
+            }
         }
     }
 
@@ -101,8 +105,8 @@ final class FetchCall {
         int maxBytes = Math.clamp(request.maxBytes(), 0, limit);
         int minBytes = Math.clamp(request.minBytes(), 0, maxBytes);
         // A client learns at once of what cannot be read.
-        int wait = refused.isEmpty() ? Math.max(0, request.maxWaitMs()) : 0;
-        return new Fetch(partitions, minBytes, maxBytes, Duration.ofMillis(wait), false, isolation());
+        int wait = refused.isEmpty() && !racks.redirects() ? Math.max(0, request.maxWaitMs()) : 0;
+        return new Fetch(partitions, minBytes, maxBytes, Duration.ofMillis(wait), racks.readsFollower(), isolation());
     }
 
     private Isolation isolation() {
@@ -164,7 +168,7 @@ final class FetchCall {
             result.records().close();
             return FetchAnswer.refused(wanted, Errors.UNKNOWN_TOPIC_ID);
         }
-        return FetchAnswer.read(wanted, result, isolation());
+        return racks.apply(FetchAnswer.read(wanted, result, isolation()));
     }
 
     /** The topic was deleted, and perhaps made anew, while the broker read by its name. */

@@ -31,6 +31,7 @@ final class FetchSession {
         boolean isNews(PartitionData data) {
             return data.errorCode() != Errors.NONE.code()
                     || data.records().sizeInBytes() > 0
+                    || data.preferredReadReplica() >= 0
                     || data.highWatermark() != highWatermark
                     || data.lastStableOffset() != lastStableOffset
                     || data.logStartOffset() != logStartOffset;

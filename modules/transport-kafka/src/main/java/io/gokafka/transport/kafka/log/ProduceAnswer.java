@@ -78,6 +78,7 @@ final class ProduceAnswer {
         return new NodeEndpoint()
                 .setNodeId(node.id())
                 .setHost(node.address().host())
-                .setPort(node.address().port());
+                .setPort(node.address().port())
+                .setRack(node.rack());
     }
 }

@@ -1,4 +1,4 @@
-package io.gokafka.client.producer;
+package io.gokafka.api.record;
 
 /**
  * The hash by which Kafka's clients choose partitions, so that a key has the same partition whichever client writes it.
@@ -6,7 +6,7 @@ package io.gokafka.client.producer;
  * @see <a href="https://github.com/apache/kafka/blob/trunk/clients/src/main/java/org/apache/kafka/common/utils/Utils.java">
  *     org.apache.kafka.common.utils.Utils.murmur2</a>
  */
-final class Murmur2 {
+public final class Murmur2 {
     private static final int SEED = 0x9747b28c;
     private static final int M = 0x5bd1e995;
     private static final int R = 24;
@@ -14,11 +14,11 @@ final class Murmur2 {
     private Murmur2() {}
 
     /** The partition of a key. */
-    static int partition(byte[] key, int partitions) {
+    public static int partition(byte[] key, int partitions) {
         return (hash(key) & 0x7fffffff) % partitions;
     }
 
-    static int hash(byte[] data) {
+    public static int hash(byte[] data) {
         int length = data.length;
         int h = SEED ^ length;
         int words = length / 4;

@@ -1,0 +1,188 @@
+// What ConsoleIT runs: node console.js ADDRESS SCENARIO ARGUMENT... It uses the keyboard alone.
+const assert = require('assert');
+const axe = require('axe-core');
+const { chromium } = require('playwright-core');
+
+const [address, scenario, ...args] = process.argv.slice(2);
+const problems = [];
+let page;
+
+/** Presses Tab until the focus is there. */
+async function reach(role, name) {
+  const scope = (await page.locator('dialog').count()) ? page.locator('dialog') : page;
+  const found = role === 'field' ? scope.getByLabel(name, { exact: true }) : name ? scope.getByRole(role, { name, exact: true }) : scope.locator(role);
+  const target = await found.first().elementHandle();
+  for (let tabs = 0; !(await target.evaluate(element => element === document.activeElement)); tabs++) {
+    assert(tabs < 150, `the keyboard does not reach ${role} ${name}`);
+    await page.keyboard.press('Tab');
+  }
+}
+
+async function use(role, name) {
+  await reach(role, name);
+  await page.keyboard.press(role === 'checkbox' ? 'Space' : 'Enter');
+}
+
+async function type(label, text) {
+  await reach('field', label);
+  await page.keyboard.press('Control+a');
+  await page.keyboard.type(text);
+}
+
+const see = text => page.getByText(text).filter({ visible: true }).first().waitFor();
+
+/** In both sizes and both modes, axe-core finds nothing, and nothing is wider than the window. */
+async function inspect(name) {
+  await page.waitForFunction(() => !document.querySelector('[aria-busy]'));
+  for (const width of [360, 1400]) {
+    for (const colorScheme of ['light', 'dark']) {
+      await page.setViewportSize({ width, height: 900 });
+      await page.emulateMedia({ colorScheme });
+      const found = await page.evaluate(async () => [
+        ...(await axe.run()).violations.map(violation => `${violation.id}: ${violation.nodes[0].html}`),
+        ...[...document.querySelectorAll('html, dialog')].filter(box => box.scrollWidth > box.clientWidth).map(box => `${box.tagName} is too wide`),
+      ]);
+      problems.push(...found.map(problem => `${name} ${width} ${colorScheme}: ${problem}`));
+      if (process.env.SCREENSHOTS) await page.screenshot({ path: `${process.env.SCREENSHOTS}/${name}-${width}-${colorScheme}.png` });
+    }
+  }
+}
+
+async function open(list, name) {
+  await use('link', list);
+  await type(`Find a ${list.slice(0, -1).toLowerCase()}`, name);
+  await use('link', name);
+}
+
+const scenarios = {
+  async search(topic) {
+    await see('Brokers up');
+    await inspect('overview');
+    await open('Topics', topic);
+    await see('order-999999');
+    await inspect('messages');
+    await type('Search for', 'Needle\n');
+    await see('Found 1 in 1,000,000 records');
+    await use('summary');
+    await see('"id": 9007199254740993,');
+    await see('"item": "needle <img src=x');
+    await inspect('search');
+    await use('checkbox', 'Regular expression');
+    await type('Search for', '(a*){900}\n');
+    await see('would run too long');
+    assert.equal(await page.getByLabel('Search for').inputValue(), '(a*){900}');
+  },
+
+  async reset(topic, group) {
+    await use('link', 'Groups');
+    await see('Members');
+    await inspect('groups');
+    await open('Groups', group);
+    await see('1,234');
+    await inspect('group');
+    await use('button', 'Reset offsets');
+    await use('button', 'Preview');
+    await see('will read 1,234 records again');
+    await inspect('reset');
+    await use('button', 'Reset');
+    await see('Reset 1 offset.');
+  },
+
+  async topic(topic) {
+    await use('link', 'Topics');
+    await see('Largest lag');
+    await inspect('topics');
+    await use('button', 'Create topic');
+    await type('Name', `${topic}-new`);
+    await type('Partitions', 'two\n');
+    await see('allowed are whole numbers');
+    await inspect('create');
+    await type('Partitions', '2\n');
+    await see('2 partitions');
+    await use('checkbox', 'Live');
+    await see('waiting for new ones');
+    await page.request.post(`${address}/api/v1/topics/${topic}-new/records`, { headers: { 'Gokafka-Console': '1' }, data: { partition: 0, value: 'from outside' } });
+    await see('from outside');
+    await use('button', 'Write a record');
+    await type('Value', "it's live");
+    await type('Partition', '1');
+    await use('button', 'Copy as command');
+    await see("--partition 1 -- 'it'\\''s live'");
+    await inspect('write');
+    await use('button', 'Write');
+    await see('Wrote offset 0 of partition 1');
+    await use('link', 'Settings');
+    await type('Find a setting', 'retention');
+    await use('button', 'Change retention.ms');
+    await type('Value', '7654321\n');
+    await see('7654321');
+    await inspect('settings');
+  },
+
+  async brokers(topic) {
+    await open('Topics', `${topic}-new`);
+    await use('link', 'Partitions');
+    await see('Next offset');
+    await inspect('partitions');
+    await use('button', `Move ${topic}-new-0`);
+    await type('Brokers that keep it', 'node3, node2\n');
+    await see('Moves');
+    await inspect('brokers');
+    await use('link', 'node2');
+    await type('Find a topic', topic);
+    await see(/^node3, node2$/);
+    await inspect('broker');
+  },
+
+  async remove(topic) {
+    await open('Topics', topic);
+    await use('button', `Delete topic ${topic}`);
+    await type("Type the topic's name", `${topic}\n`);
+    await see('Deleted topic');
+    await page.goBack();
+    await see('does not exist');
+    await page.goto(`${address}/#/nothing`);
+    await see('No such page');
+  },
+
+  async access(topic, password) {
+    await type('User', 'admin');
+    await type('Password', 'wrong\n');
+    await see('password is wrong');
+    await inspect('login');
+    await type('Password', `${password}\n`);
+    await use('link', 'Access');
+    await use('button', 'Create user');
+    await type('Name', 'zoë');
+    await type('Password', 'größer\n');
+    await see('Created user');
+    await use('button', 'Add rule');
+    await type('User', 'zoë');
+    await type('Name', `${topic}\n`);
+    await see('Added the rule');
+    await inspect('access');
+    await page.evaluate(() => (location.hash = '#/'));
+    await use('button', 'Log out');
+    await type('User', 'zoë');
+    await type('Password', 'größer\n');
+    await see('Largest lag');
+    assert.deepEqual(await page.locator('tbody a').allTextContents(), [topic]);
+  },
+};
+
+(async () => {
+  const executablePath = require('child_process').execSync('command -v chromium').toString().trim();
+  const browser = await chromium.launch({ executablePath });
+  try {
+    page = await browser.newPage({ ignoreHTTPSErrors: true });
+    page.on('pageerror', error => problems.push(error.stack));
+    page.on('console', message => message.text().includes('Content Security Policy') && problems.push(message.text()));
+    await page.goto(address);
+    await page.evaluate(axe.source);
+    await scenarios[scenario](...args).catch(async error => problems.push(error.stack, await page.innerText('body')));
+  } finally {
+    await browser.close();
+  }
+  problems.forEach(problem => console.log(problem));
+  process.exit(problems.length ? 1 : 0);
+})();

@@ -1,0 +1,75 @@
+package io.gokafka.api.request;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.TopicPartition;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** The whole cluster at a glance. For any broker, which asks the others; it takes up to a few seconds when one does not answer. */
+public record DescribeStatus() implements Request<DescribeStatus.Result> {
+    /**
+     * The status.
+     *
+     * @param clusterId the cluster
+     * @param brokers its members, in the order of their numbers
+     * @param counts what it holds
+     * @param rates in a second, over the last few seconds
+     * @param moves the partitions that are being moved
+     * @param attention what an operator should do something about, worst first, each in a sentence or two
+     */
+    public record Result(
+            String clusterId,
+            List<Broker> brokers,
+            Counts counts,
+            DescribeUsage.Traffic rates,
+            List<Move> moves,
+            List<String> attention)
+            implements Response {
+        public Result {
+            brokers = List.copyOf(brokers);
+            moves = List.copyOf(moves);
+            attention = List.copyOf(attention);
+        }
+    }
+
+    /**
+     * A broker.
+     *
+     * @param version empty when it has not told its figures; its bytes, disk and rates are 0 then
+     * @param replicas partitions that it keeps
+     * @param leaders partitions that it leads
+     * @param bytes what its logs take on disk
+     * @param rates in a second
+     */
+    public record Broker(
+            BrokerInfo info,
+            String version,
+            int replicas,
+            int leaders,
+            long bytes,
+            DescribeUsage.Disk disk,
+            DescribeUsage.Traffic rates) {}
+
+    /**
+     * What a cluster holds.
+     *
+     * @param topics without the cluster's own
+     * @param partitions with those of the cluster's own topics
+     * @param withoutLeader partitions that can be neither read nor written
+     * @param underReplicated partitions that have a leader and miss a replica
+     * @param groups consumer groups
+     */
+    public record Counts(int topics, int partitions, int withoutLeader, int underReplicated, int groups) {}
+
+    /**
+     * A partition that is being moved.
+     *
+     * @param to the brokers that keep it afterwards
+     * @param copied bytes that its new replicas have
+     * @param total bytes that they need
+     * @param secondsLeft at the present pace; empty while nothing is seen to move
+     */
+    public record Move(
+            TopicPartition partition, List<BrokerId> to, long copied, long total, OptionalLong secondsLeft) {}
+}

@@ -1,0 +1,59 @@
+package io.gokafka.api.request;
+
+import io.gokafka.api.TopicPartition;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What the broker that answers holds and has done. Brokers ask each other for it, to tell of the whole cluster. */
+public record DescribeUsage() implements Request<DescribeUsage.Result> {
+    /**
+     * Its figures.
+     *
+     * @param version its version
+     * @param uptime the time since its start, over which the traffic is counted
+     * @param disk that of its data directory
+     * @param warnings what an operator should know of it, each a sentence
+     * @param logs its replicas
+     * @param traffic by topic; none for topics without any
+     * @param groups the groups that it coordinates
+     */
+    public record Result(
+            String version,
+            Duration uptime,
+            Disk disk,
+            List<String> warnings,
+            List<Log> logs,
+            Map<String, Traffic> traffic,
+            List<Group> groups)
+            implements Response {
+        public Result {
+            warnings = List.copyOf(warnings);
+            logs = List.copyOf(logs);
+            traffic = Collections.unmodifiableMap(new HashMap<>(traffic));
+            groups = List.copyOf(groups);
+        }
+    }
+
+    /** A disk, in bytes. Records are refused while less than {@code reserve} is free. All are 0 when they are not known. */
+    public record Disk(long total, long free, long reserve) {}
+
+    /** A replica: the bytes that it takes on disk, its first offset, and the high watermark as far as it has heard. */
+    public record Log(TopicPartition partition, long bytes, long start, long highWatermark) {}
+
+    /** Records and bytes that clients have produced, and bytes that they have fetched: in all, or in a second. */
+    public record Traffic(double recordsIn, double bytesIn, double bytesOut) {
+        /** No traffic. */
+        public static final Traffic NONE = new Traffic(0, 0, 0);
+
+        /** The sum. */
+        public Traffic plus(Traffic other) {
+            return new Traffic(recordsIn + other.recordsIn, bytesIn + other.bytesIn, bytesOut + other.bytesOut);
+        }
+    }
+
+    /** A consumer group with the number of its members, and its committed offsets. */
+    public record Group(String name, GroupState state, int members, Map<TopicPartition, Long> offsets) {}
+}

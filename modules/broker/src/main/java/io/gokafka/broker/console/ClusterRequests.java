@@ -1,0 +1,110 @@
+package io.gokafka.broker.console;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.DeleteGroup;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
+import io.gokafka.broker.peer.Peers;
+import io.gokafka.broker.request.ClusterDirectory;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * The whole cluster as one broker: a request goes to the leader of its partition, or to the coordinator of its group. Other brokers take
+ * it as this broker's own, so rights must be checked before. {@link #submit} blocks until the answer is there.
+ */
+public record ClusterRequests(BrokerId self, Requests local, ClusterDirectory cluster, Peers peers)
+        implements Requests {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration ANSWER = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    /** After these, nothing was done. */
+    private static final Set<ErrorCode> WORTH_ANOTHER_TRY =
+            EnumSet.of(ErrorCode.NOT_LEADER, ErrorCode.NO_LEADER, ErrorCode.NOT_COORDINATOR, ErrorCode.UNAVAILABLE);
+
+    @Override
+    public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+        try {
+            return CompletableFuture.completedFuture(untilAnswered(request, context));
+        } catch (RequestException e) {
+            return CompletableFuture.failedFuture(e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return CompletableFuture.failedFuture(
+                    new RequestException(ErrorCode.UNAVAILABLE, "the broker is shutting down"));
+        }
+    }
+
+    private <R extends Response> R untilAnswered(Request<R> request, RequestContext context)
+            throws InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                BrokerId target = target(request, context);
+                return target.equals(self) ? await(local.submit(request, context)) : peers.ask(target, request, ANSWER);
+            } catch (RequestException e) {
+                if (!WORTH_ANOTHER_TRY.contains(e.code()) || System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    private BrokerId target(Request<?> request, RequestContext context) {
+        return switch (request) {
+            case Produce r -> leader(r.topic(), r.partition());
+            case ListOffsets r -> leader(r.topic(), r.partition());
+            case Fetch r
+            when r.partitions().size() == 1 ->
+                leader(
+                        r.partitions().getFirst().topic(),
+                        r.partitions().getFirst().partition());
+            case DescribeGroup r -> coordinator(r.group(), context);
+            case FetchOffsets r -> coordinator(r.group(), context);
+            case CommitOffsets r -> coordinator(r.group(), context);
+            case DeleteGroup r -> coordinator(r.group(), context);
+            default -> self;
+        };
+    }
+
+    /** Without a leader, this broker is asked, and says why. */
+    private BrokerId leader(String topic, int partition) {
+        return cluster.leader(topic, partition).orElse(self);
+    }
+
+    private BrokerId coordinator(String group, RequestContext context) {
+        return await(local.submit(new FindCoordinator(group), context))
+                .coordinator()
+                .id();
+    }
+
+    /** The answer; throws the {@link RequestException} that it has failed with. */
+    static <R> R await(CompletableFuture<R> answer) {
+        try {
+            return answer.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RequestException refused ? refused : e;
+        }
+    }
+
+    @Override
+    public boolean isOpen() {
+        return local.isOpen();
+    }
+}

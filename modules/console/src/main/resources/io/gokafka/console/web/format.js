@@ -1,0 +1,44 @@
+// Numbers, times and command lines as people read them. What is not known is a dash.
+const known = format => value => (value == null ? '–' : format(value));
+
+export const count = known(value => value.toLocaleString('en', { maximumFractionDigits: value < 10 ? 1 : 0 }));
+export const plural = (number, noun) => `${count(number)} ${noun}${number === 1 ? '' : 's'}`;
+
+export const bytes = known(value => {
+  const power = Math.min(5, Math.floor(Math.log10(Math.max(1, value)) / 3));
+  return `${(value / 1000 ** power).toFixed(power ? 1 : 0)} ${['B', 'kB', 'MB', 'GB', 'TB', 'PB'][power]}`;
+});
+
+export const byteRate = known(value => `${bytes(value)}/s`);
+
+export const span = known(seconds => {
+  if (seconds < 90) return `${Math.ceil(seconds)} s`;
+  return seconds < 5400 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3600).toFixed(1)} h`;
+});
+
+/** In local time. Sweden writes dates as ISO 8601 does. */
+export const clock = millis => new Date(millis).toLocaleTimeString('sv');
+export const time = millis => (millis < 0 ? 'no time' : `${new Date(millis).toLocaleString('sv')}.${String(millis % 1000).padStart(3, '0')}`);
+
+export const sentence = text => text.trim().replace(/^./, first => first.toUpperCase()).replace(/(?<![.?!])$/, '.');
+
+/** Control characters, and those that turn text around, spelled out. */
+export const visible = text =>
+  text.replace(/[\0-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g, c => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+/** The lines NAME=VALUE of a text field. */
+export const pairs = text => text.split('\n').filter(line => line.trim()).map(line => {
+  const at = line.indexOf('=');
+  if (at < 1) throw new Error(`'${line}' is not NAME=VALUE; write one pair on each line`);
+  return [line.slice(0, at).trim(), line.slice(at + 1).trim()];
+});
+
+/** A gokafka command for a POSIX shell. Flags without a value are left out. */
+export function command(session, name, flags, ...plain) {
+  const server = session.brokers.find(broker => broker.id === session.broker)?.endpoints.grpc;
+  const words = Object.entries({ 'bootstrap-server': server, ...flags })
+    .filter(([, value]) => value || value === 0)
+    .flatMap(([flag, value]) => (value === true ? [`--${flag}`] : [`--${flag}`, String(value)]));
+  const quoted = word => (/^[\w.:,/@+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+  return ['gokafka', name, ...words, ...plain].map(quoted).join(' ');
+}

@@ -1,0 +1,94 @@
+// Brokers, their partitions, and moves.
+import { html, Session, useContext } from '../lib.js';
+import { call, path, useApi } from '../api.js';
+import { byteRate, bytes, count, sentence, span } from '../format.js';
+import { Change, Check, Field } from '../forms.js';
+import { List, partitionName, Table } from '../table.js';
+import { Badge, Loaded, Section, Title } from '../ui.js';
+
+export const Brokers = () => html`
+  <${Title} text="Brokers" />
+  <${Loaded} state=${useApi('overview')}>${({ brokers }) => html`<${BrokerTable} brokers=${brokers} />`}<//>
+  <${Moves} />`;
+
+export function Broker({ name }) {
+  const broker = useApi('overview').data?.brokers.find(each => each.info.id === name);
+  return html`
+    <${Title} text="Broker ${name}" />
+    ${broker && html`
+      <${BrokerTable} brokers=${[broker]} />
+      <p class="row quiet">${Object.entries(broker.info.endpoints).sort().map(([kind, address]) => html`<span>${kind} <code>${address}</code></span>`)}</p>`}
+    <${Section} title="Replicas">
+      <${Partitions} from=${path`brokers/${name}/replicas`} search="Find a topic" sorts=${{ name: 'Name', bytes: 'Size' }} />
+    <//>`;
+}
+
+/** A broker that has not told its figures has none, rather than zeros. */
+const told = cell => broker => (broker.version ? cell(broker) : '–');
+
+const Disk = ({ total, free }) => html`<progress aria-label="Disk in use" max=${total} value=${total - free} /> ${bytes(free)} free`;
+
+export const BrokerTable = ({ brokers }) => html`
+  <${Table} label="Brokers" rows=${brokers} id=${broker => broker.info.id} columns=${[
+    ['Broker', ({ info }) => html`<a href=${path`#/brokers/${info.id}`}>${info.id}</a>`],
+    ['State', ({ info }) => html`<${Badge} kind=${info.alive ? '' : 'bad'}>${info.alive ? 'up' : 'down'}${info.leaving && ', leaving'}<//>`],
+    ['Rack', ({ info }) => info.rack ?? '–'],
+    ['Leads', broker => count(broker.leaders), 'right'],
+    ['Replicas', broker => count(broker.replicas), 'right'],
+    ['In', told(broker => byteRate(broker.rates.bytesIn)), 'right'],
+    ['Out', told(broker => byteRate(broker.rates.bytesOut)), 'right'],
+    ['Logs', told(broker => bytes(broker.bytes)), 'right'],
+    ['Disk', told(broker => Disk(broker.disk)), 'wide'],
+    ['Version', told(broker => broker.version), 'wide'],
+  ]} />`;
+
+const Replicas = ({ replicas, missing, rackWarning }) => html`
+  ${replicas.join(', ')}
+  ${Object.entries(missing).map(([id, why]) => html`<p><${Badge} kind="bad">${id} missing<//> <small>${sentence(why)}</small></p>`)}
+  ${rackWarning && html`<p><${Badge} kind="warn">racks<//> <small>${sentence(rackWarning)}</small></p>`}`;
+
+export const Partitions = list => html`
+  <${List} label="Partitions" id=${partitionName} empty="It keeps no partition." ...${list} columns=${[
+    ['Partition', partitionName],
+    ['Leader', row => row.leader ?? html`<${Badge} kind="bad">none<//>`],
+    ['First offset', row => count(row.start), 'right'],
+    ['Next offset', row => count(row.end), 'right'],
+    ['Size', row => bytes(row.bytes), 'right'],
+    ['Replicas', Replicas, 'wide'],
+    ['', row => html`<div class="row"><${Move} ...${row} /></div>`],
+  ]} />`;
+
+function Move({ topic, partition, replicas }) {
+  const { brokers } = useContext(Session);
+  const move = async ({ to, force }) => {
+    await call('POST', 'moves', { topic, partition, to: to.split(/[\s,]+/).filter(Boolean), force });
+    location.hash = '#/brokers';
+    return `Moving ${topic}-${partition}.`;
+  };
+  const choices = brokers.map(({ id, rack }) => (rack ? `${id} (rack ${rack})` : id)).join(', ');
+  return html`
+    <${Change} label="Move" title="Move ${topic}-${partition}" action=${move}>
+      <${Field} label="Brokers that keep it" name="to" required defaultValue=${replicas.join(', ')} hint="The first one leads. There are ${choices}." />
+      ${brokers.some(broker => broker.rack) && html`<${Check} name="force" label="Force it, even into fewer racks" />`}
+    <//>`;
+}
+
+const GiveUp = ({ partition }) => html`
+  <div class="row">
+    <${Change} label="Give up" title="Give up the move of ${partitionName(partition)}" danger
+      action=${() => call('DELETE', 'moves', partition).then(() => 'Gave the move up.')}>
+      <p>The partition stays where it was.</p>
+    <//>
+  </div>`;
+
+export const Moves = () => html`
+  <${Section} title="Moves">
+    <${List} label="Moves" from="moves" id=${move => partitionName(move.partition)}
+      empty="No partition is being moved. To move one, open its broker or its topic." columns=${[
+      ['Partition', move => partitionName(move.partition)],
+      ['To', move => move.to.join(', '), 'wide'],
+      ['Copied', ({ copied, total }) => html`<progress aria-label="Copied" max=${total || 1} value=${copied} /> ${bytes(copied)} of ${bytes(total)}`, 'wide'],
+      ['Time left', move => span(move.secondsLeft), 'right'],
+      ['', GiveUp],
+    ]} />
+  <//>`;

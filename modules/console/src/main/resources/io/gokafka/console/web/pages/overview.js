@@ -1,0 +1,38 @@
+// The cluster at a glance.
+import { html } from '../lib.js';
+import { useApi } from '../api.js';
+import { byteRate, clock, count } from '../format.js';
+import { Chart, Figures, Loaded, Section, Title } from '../ui.js';
+import { BrokerTable, Moves } from './brokers.js';
+
+export function Overview() {
+  const state = useApi('overview');
+  return html`
+    <${Title} text="Overview">${state.data?.time > 0 && html`<small>as of ${clock(state.data.time)}</small>`}<//>
+    <${Loaded} state=${state}>${data => html`<${Cluster} ...${data} />`}<//>`;
+}
+
+function Cluster({ attention, brokers, counts, history, moving }) {
+  const up = brokers.filter(broker => broker.info.alive).length;
+  return html`
+    ${attention.length ? html`
+      <section class="notice ${counts.withoutLeader ? 'bad' : 'warn'}">
+        <h2>Needs attention</h2>
+        <ul>${attention.map(text => html`<li>${text}</li>`)}</ul>
+      </section>` : html`<p class="notice">All is well: every broker is up, and every partition has its leader and its replicas.</p>`}
+    <${Figures} all=${[
+      ['Brokers up', `${up} of ${brokers.length}`, up < brokers.length],
+      ['Topics', count(counts.topics)],
+      ['Groups', count(counts.groups)],
+      ['Partitions', count(counts.partitions)],
+      ['Without a leader', count(counts.withoutLeader), counts.withoutLeader],
+      ['Replica missing', count(counts.underReplicated), counts.underReplicated],
+    ]} />
+    <div class="charts">
+      <${Chart} title="Records in" points=${history.recordsIn} format=${rate => `${count(rate)}/s`} />
+      <${Chart} title="Bytes in" points=${history.bytesIn} format=${byteRate} />
+      <${Chart} title="Bytes out" points=${history.bytesOut} format=${byteRate} />
+    </div>
+    <${Section} title="Brokers"><${BrokerTable} brokers=${brokers} /><//>
+    ${moving > 0 && html`<${Moves} />`}`;
+}

@@ -1,0 +1,102 @@
+// The list of topics, and one topic with its tabs.
+import { html } from '../lib.js';
+import { call, path, useApi } from '../api.js';
+import { byteRate, bytes, count, pairs, plural } from '../format.js';
+import { Change, Field } from '../forms.js';
+import { List } from '../table.js';
+import { Badge, Links, Loaded, Title } from '../ui.js';
+import { Partitions } from './brokers.js';
+import { GroupList } from './groups.js';
+import { Messages, Write } from './messages.js';
+
+const SORTS = { name: 'Name', in: 'Records in', out: 'Bytes out', bytes: 'Size', records: 'Records', lag: 'Lag', partitions: 'Partitions' };
+
+const Health = ({ withoutLeader, underReplicated }) => html`
+  ${withoutLeader > 0 && html`<${Badge} kind="bad">${count(withoutLeader)} without a leader<//>`}
+  ${underReplicated > 0 && html`<${Badge} kind="warn">${count(underReplicated)} missing a replica<//>`}`;
+
+export const Topics = () => html`
+  <${Title} text="Topics"><${Create} /><//>
+  <${List} label="Topics" from="topics" search="Find a topic" sorts=${SORTS} flag=${['internal', 'Show internal topics']}
+    empty="There is no topic to show yet. Create one, or produce a record." columns=${[
+    ['Topic', topic => html`<a href=${path`#/topics/${topic.name}`}>${topic.name}</a> ${Health(topic)}`],
+    ['Partitions', topic => count(topic.partitions), 'right'],
+    ['Records', topic => count(topic.records), 'right'],
+    ['Size', topic => bytes(topic.bytes), 'right'],
+    ['Records in', topic => `${count(topic.rates.recordsIn)}/s`, 'right'],
+    ['Bytes in', topic => byteRate(topic.rates.bytesIn), 'right'],
+    ['Bytes out', topic => byteRate(topic.rates.bytesOut), 'right'],
+    ['Groups', topic => count(topic.groups), 'right'],
+    ['Largest lag', topic => count(topic.groups ? topic.lag : null), 'right'],
+  ]} />`;
+
+function Create() {
+  const create = async fields => {
+    await call('POST', 'topics', { ...fields, settings: Object.fromEntries(pairs(fields.settings)) });
+    location.hash = path`#/topics/${fields.name}`;
+    return `Created topic ${fields.name}.`;
+  };
+  return html`
+    <${Change} label="Create topic" submit="Create" primary action=${create}>
+      <${Field} label="Name" name="name" required />
+      <${Field} label="Partitions" name="partitions" inputmode="numeric" hint="Empty takes the cluster's default." />
+      <${Field} label="Replication factor" name="replicationFactor" inputmode="numeric" hint="Empty takes the cluster's default." />
+      <${Field} label="Settings" name="settings" rows="3" hint="One on each line, such as retention.ms=86400000 or cleanup.policy=compact." />
+    <//>`;
+}
+
+export function Topic({ name, tab = 'messages' }) {
+  const at = path`topics/${name}`;
+  const state = useApi(at);
+  const tabs = topic => new Map([
+    ['Messages', html`<${Messages} topic=${topic} />`],
+    ['Partitions', html`<div class="row"><${Grow} at=${at} topic=${topic} /></div><${Partitions} from="${at}/partitions" />`],
+    ['Groups', html`<${GroupList} query=${{ topic: name }} empty="No group has committed an offset of this topic." />`],
+    ['Settings', html`<${Settings} at=${at} />`],
+  ].map(([title, content]) => [title.toLowerCase(), { title, content }]));
+  return html`
+    <${Title} text="Topic ${name}">${state.data && html`<${Write} topic=${name} /><${Delete} at=${at} name=${name} />`}<//>
+    <${Loaded} state=${state}>${topic => html`
+      <p class="quiet">${summary(topic)} ${Health(topic)}</p>
+      <${Links} label="Topic" current="#/${at}/${tab}" links=${[...tabs(topic)].map(([key, { title }]) => [title, `#/${at}/${key}`])} />
+      ${tabs(topic).get(tab)?.content ?? html`<p>A topic has no such page. Choose one above.</p>`}`}
+    <//>`;
+}
+
+const summary = topic => [
+  plural(topic.partitions, 'partition'), plural(topic.replicationFactor, 'replica'), plural(topic.records, 'record'), bytes(topic.bytes),
+  `${byteRate(topic.rates.bytesIn)} in`, `${byteRate(topic.rates.bytesOut)} out`,
+].join(' · ');
+
+function Delete({ at, name }) {
+  const remove = async ({ typed }) => {
+    if (typed !== name) throw new Error(`that is not this topic; type ${name} to delete it`);
+    await call('DELETE', at);
+    location.hash = '#/topics';
+    return `Deleted topic ${name}.`;
+  };
+  return html`
+    <${Change} label="Delete" title="Delete topic ${name}" danger action=${remove}>
+      <${Field} label="Type the topic's name" name="typed" required hint="Its records are deleted for good." />
+    <//>`;
+}
+
+const Grow = ({ at, topic }) => html`
+  <${Change} label="Add partitions" action=${fields => call('PATCH', at, fields).then(() => `The topic has ${fields.partitions} partitions.`)}>
+    <${Field} label="Partitions in all" name="partitions" inputmode="numeric" required
+      hint="It has ${topic.partitions}. Keys go to other partitions afterwards, and partitions cannot be taken away." />
+  <//>`;
+
+const Edit = ({ at, name, value, documentation }) => html`
+  <${Change} label="Change" title="Change ${name}" submit="Save"
+    action=${fields => call('PATCH', at, { settings: { [name]: fields.value || null } }).then(() => `Changed ${name}.`)}>
+    <p>${documentation}</p>
+    <${Field} label="Value" name="value" defaultValue=${value} hint="Empty goes back to the default." />
+  <//>`;
+
+const Settings = ({ at }) => html`
+  <${List} label="Settings" from="${at}/settings" search="Find a setting" columns=${[
+    ['Setting', setting => html`${setting.name}<p><small>${setting.documentation}</small></p>`],
+    ['Value', setting => html`${setting.changed && html`<${Badge}>changed<//>`} <code>${setting.value || '–'}</code>`, 'right wide'],
+    ['', setting => html`<div class="row"><${Edit} at=${at} ...${setting} /></div>`],
+  ]} />`;

@@ -1,0 +1,54 @@
+package io.gokafka.transport.kafka.log;
+
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.transport.ReadAdvice;
+import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.KafkaBrokers;
+import io.gokafka.transport.kafka.api.SliceRecords;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/** What {@code client.rack} changes in one fetch (KIP-392). Without it, nothing. For one thread at a time. */
+final class RackReads {
+    private static final int LEADER = -1;
+
+    /** The partitions that are not served here, with the node that serves them. */
+    private final Map<FetchWanted, Integer> elsewhere = new HashMap<>();
+
+    private boolean readsFollower;
+
+    void note(FetchWanted wanted, ReadAdvice advice, Call call) {
+        switch (advice) {
+            case ReadAdvice.Leader _ -> {}
+            case ReadAdvice.Here _ -> readsFollower = true;
+            case ReadAdvice.NotHere _ -> elsewhere.put(wanted, LEADER);
+            case ReadAdvice.Follower(BrokerInfo broker) ->
+                KafkaBrokers.node(broker, call.endpoint()).ifPresent(node -> elsewhere.put(wanted, node.id()));
+        }
+    }
+
+    boolean readsFollower() {
+        return readsFollower;
+    }
+
+    /** Whether the client is sent elsewhere, which it should hear at once. */
+    boolean redirects() {
+        return !elsewhere.isEmpty();
+    }
+
+    /** A partition is read even when its reader is sent away: so its right, term and offset are checked first. */
+    Fetched apply(Fetched read) {
+        Integer node = redirects() ? elsewhere.get(read.wanted()) : null;
+        if (node == null) {
+            return read;
+        }
+        SliceRecords.close(read.data().records());
+        return node == LEADER
+                ? FetchAnswer.refused(read.wanted(), Errors.NOT_LEADER_OR_FOLLOWER)
+                : new Fetched(
+                        read.wanted(),
+                        read.data().setRecords(MemoryRecords.EMPTY).setPreferredReadReplica(node));
+    }
+}
