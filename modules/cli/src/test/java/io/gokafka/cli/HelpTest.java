@@ -22,9 +22,13 @@ class HelpTest {
     void documentNamesEveryCommandAndFlagAndExitCode() throws IOException {
         String document = Files.readString(document());
         for (CommandSpec spec : Commands.ALL) {
-            String section = section(document, spec);
+            String section = section(document, spec.name());
+            if (section.contains("with the flags of `acls allow`")) {
+                section += section(document, "acls allow");
+            }
             for (Flag flag : Help.flags(spec)) {
-                boolean common = List.of("--debug", "--help", "--output", "--timeout", "--bootstrap-server")
+                boolean common = List.of(
+                                "--debug", "--help", "--output", "--timeout", "--bootstrap-server", "--command-config")
                         .contains(flag.name());
                 assertTrue((common ? document : section).contains("`" + flag.name()), spec.name() + " " + flag.name());
             }
@@ -95,8 +99,8 @@ class HelpTest {
         assertTrue(Shell.alone().run("version", "--output", "json").out().startsWith("{\"version\":\""));
     }
 
-    private static String section(String document, CommandSpec spec) {
-        String heading = "\n### `" + spec.name() + "`";
+    private static String section(String document, String command) {
+        String heading = "\n### `" + command + "`";
         int begin = document.indexOf(heading);
         assertTrue(begin >= 0, "docs/cli.md has no section " + heading.strip());
         int end = document.indexOf("\n### ", begin + heading.length());

@@ -40,8 +40,8 @@ public record DescribeUsage() implements Request<DescribeUsage.Result> {
     /** A disk, in bytes. Records are refused while less than {@code reserve} is free. All are 0 when they are not known. */
     public record Disk(long total, long free, long reserve) {}
 
-    /** A replica: the bytes that it takes on disk, its first offset, and the high watermark as far as it has heard. */
-    public record Log(TopicPartition partition, long bytes, long start, long highWatermark) {}
+    /** A replica: the bytes that it takes on disk, its first offset, the high watermark as far as it has heard, and whether it leads. */
+    public record Log(TopicPartition partition, long bytes, long start, long highWatermark, boolean leads) {}
 
     /** Records and bytes that clients have produced, and bytes that they have fetched: in all, or in a second. */
     public record Traffic(double recordsIn, double bytesIn, double bytesOut) {

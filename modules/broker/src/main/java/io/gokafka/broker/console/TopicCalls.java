@@ -115,7 +115,7 @@ final class TopicCalls {
                         survey.partition(topic.name(), now.partition())
                                 .map(PartitionFigures::logs)
                                 .orElse(List.of())))
-                .map(each -> PartitionView.of(each, racks, call.backend()));
+                .map(each -> PartitionView.of(each.confirmed(), racks, call.backend()));
     }
 
     static Object settings(Call call) {

@@ -67,7 +67,8 @@ public final class LocalUsage {
                         each.name(),
                         each.replica().log().sizeInBytes(),
                         each.reader().logStartOffset(),
-                        each.reader().highWatermark()));
+                        each.reader().highWatermark(),
+                        each.replica().isLeader()));
             } catch (StorageException | IllegalStateException e) {
                 LOG.log(Level.DEBUG, "{0} is closed or has failed: {1}", each.name(), e.getMessage());
             }

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.Metadata;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
@@ -15,6 +16,27 @@ import java.util.function.ToLongFunction;
 public record PartitionFigures(String topic, Metadata.Partition state, List<Told> logs) {
     /** One broker's replica. */
     public record Told(BrokerId broker, DescribeUsage.Log log) {}
+
+    /**
+     * The same without a leader, when that broker has answered and no replica leads. A broker without a replica knows only the last leader
+     * that the metadata has noted, and nobody notes that a leader has lost its majority.
+     */
+    public PartitionFigures confirmed() {
+        boolean hasAnswered = false;
+        for (Told each : logs) {
+            if (each.log().leads()) {
+                return this;
+            }
+            hasAnswered |= isLedBy(each.broker());
+        }
+        return hasAnswered
+                ? new PartitionFigures(
+                        topic,
+                        new Metadata.Partition(
+                                state.partition(), Optional.empty(), state.term(), state.replicas(), state.available()),
+                        logs)
+                : this;
+    }
 
     /** Whether any replica has told its offsets. If not, they are 0. */
     public boolean isKnown() {

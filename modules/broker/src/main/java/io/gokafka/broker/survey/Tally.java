@@ -83,6 +83,7 @@ final class Tally {
                 .forEach((broker, usage) -> usage.logs()
                         .forEach(log -> partition(log.partition())
                                 .ifPresent(found -> found.logs().add(new PartitionFigures.Told(broker, log)))));
+        topics.values().forEach(topic -> topic.partitions().replaceAll(PartitionFigures::confirmed));
     }
 
     private Optional<PartitionFigures> partition(TopicPartition name) {

@@ -50,6 +50,24 @@ final class PlacementTest {
     }
 
     @Test
+    void racksCountBeforeLoadAlsoWhenABrokerIsReplaced() {
+        ClusterImage image = image(rack("a", "x"), rack("b", "x"), rack("c", "x"), rack("d", "y"), rack("e", "z"));
+
+        List<List<BrokerId>> placed = new ReplicaPlacement(image, FIVE).place(9, 3);
+
+        assertEquals(
+                Map.of(id("a"), 3L, id("b"), 3L, id("c"), 3L, id("d"), 9L, id("e"), 9L),
+                counted(placed.stream().flatMap(List::stream).toList()));
+        assertTrue(new ReplicaPlacement(image, ids("a", "b", "e"))
+                .without(ids("a", "d"), id("d"), 2)
+                .contains(id("e")));
+    }
+
+    private static ClusterRecord rack(String broker, String rack) {
+        return new ClusterRecord.RackSet(id(broker), Optional.of(rack));
+    }
+
+    @Test
     void theSameImageGivesTheSamePlacement() {
         ClusterImage image = image(topic("t", 1, 2, ids("a", "b"), ids("a", "c")));
         assertEquals(new ReplicaPlacement(image, FIVE).place(7, 3), new ReplicaPlacement(image, FIVE).place(7, 3));

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.re2j.Pattern;
+import com.nimbusds.jose.jwk.JWKSet;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.console.ConsoleFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -123,7 +125,11 @@ class PluginModulesTest {
                 + File.pathSeparator
                 + TestJar.locationOf(Plugins.class)
                 + File.pathSeparator
-                + TestJar.locationOf(Pattern.class);
+                + TestJar.locationOf(Pattern.class)
+                + File.pathSeparator
+                + TestJar.locationOf(JWKSet.class)
+                + File.pathSeparator
+                + TestJar.locationOf(ConsoleFile.class);
         String export = "io.gokafka.broker/io.gokafka.broker.plugin=probe";
         Path probe = new TestJar(temp)
                 .source("module-info.java", "module probe { requires io.gokafka.broker; }")

@@ -57,7 +57,7 @@ class ProgressTest {
 
         assertEquals(
                 List.of(
-                        "[#####...............] 25% orders-0, 500 B, 50 B/s",
+                        "[#####...............] 25% orders-0, 500 B, 50 B/s, about 30s left",
                         "[###################.] 99% orders-1, 3.0 kB, 100 B/s"),
                 text().lines().toList());
     }

@@ -43,7 +43,7 @@ final class MonitoringSamples {
                                 Duration.ofDays(400),
                                 DISK,
                                 List.of("A disk is full."),
-                                List.of(new DescribeUsage.Log(Samples.SECOND, 1, 2, BIG)),
+                                List.of(new DescribeUsage.Log(Samples.SECOND, 1, 2, BIG, true)),
                                 Map.of("orders", TRAFFIC),
                                 List.of(new DescribeUsage.Group(
                                         "größe-€", GroupState.STABLE, 2, Map.of(Samples.FIRST, BIG))))),

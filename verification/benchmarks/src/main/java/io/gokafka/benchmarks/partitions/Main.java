@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParameterException;
 import io.gokafka.benchmarks.command.Command;
 import io.gokafka.benchmarks.peer.Directories;
+import io.gokafka.benchmarks.peer.Node;
 import io.gokafka.benchmarks.peer.Peer;
 import io.gokafka.benchmarks.report.Figures;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.ObjDoubleConsumer;
 import java.util.logging.LogManager;
 
 /** The command line of {@code benchmarks/partitions}. JCommander sets the fields. */
@@ -32,6 +34,12 @@ public final class Main implements Command.Options {
             names = "--idle-seconds",
             description = "how long brokers are left to settle, and then watched while idle")
     private int idleSeconds = 20;
+
+    @Parameter(
+            names = "--console",
+            description =
+                    "instead: a topic for each partition, a group for every five, and the times of the console and a scrape")
+    private boolean console;
 
     @Parameter(names = "--image", description = "the folder of the image that is measured")
     private Path image = Path.of(System.getProperty("gokafka.image", ""));
@@ -75,7 +83,15 @@ public final class Main implements Command.Options {
             figures.nextRound();
             Path data = Files.createTempDirectory(directory, "gokafka-partitions");
             try (Peer peer = Peer.gokafka(image, data, brokers, Map.of(), Optional.empty())) {
-                new Trial(peer, partitions, (what, value) -> figures.add(what, CONTENDER, value)).run(idleSeconds);
+                ObjDoubleConsumer<String> measured = (what, value) -> figures.add(what, CONTENDER, value);
+                if (console) {
+                    new ConsoleTrial(peer, partitions, measured).run();
+                } else {
+                    new Trial(peer, partitions, measured).run(idleSeconds);
+                }
+                for (Node node : peer.nodes()) {
+                    node.kill(); // the data is deleted next
+                }
             } catch (ExecutionException e) {
                 throw new IOException("a request has failed: " + e.getCause(), e);
             } finally {

@@ -38,9 +38,6 @@ record Trial(Peer peer, int partitions, ObjDoubleConsumer<String> figures) {
         } else {
             failOver();
         }
-        for (Node node : peer.nodes()) {
-            node.kill(); // the data is deleted next
-        }
     }
 
     private void create() throws IOException, InterruptedException, ExecutionException {

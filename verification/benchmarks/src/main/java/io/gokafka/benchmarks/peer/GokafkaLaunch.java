@@ -13,7 +13,7 @@ record GokafkaLaunch(Path image, Map<String, List<String>> addresses, String fou
     static GokafkaLaunch of(Path image, List<Node> nodes, Map<String, String> settings) throws IOException {
         Map<String, List<String>> addresses = new HashMap<>();
         for (Node node : nodes) {
-            addresses.put(node.id(), List.of(Peer.freeAddress(), Peer.freeAddress(), Peer.freeAddress()));
+            addresses.put(node.id(), List.of(Peer.freeAddress(), Peer.freeAddress()));
         }
         return new GokafkaLaunch(image, addresses, nodes.getFirst().id(), settings);
     }
@@ -40,7 +40,7 @@ record GokafkaLaunch(Path image, Map<String, List<String>> addresses, String fou
                 "--raft-addr",
                 own.get(1),
                 "--http-addr",
-                own.get(2)));
+                node.http()));
         if (!again && !node.id().equals(founder)) {
             command.addAll(List.of(
                     "--join-addr", addresses.getOrDefault(founder, List.of()).getFirst()));

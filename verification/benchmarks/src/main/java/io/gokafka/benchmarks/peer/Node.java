@@ -24,9 +24,11 @@ public final class Node implements AutoCloseable {
     private final String id;
     private final Path directory;
     private final String address;
+    private final String http;
     private @Nullable Process process;
 
-    Node(String id, Path directory, String address) {
+    Node(String id, Path directory, String address, String http) {
+        this.http = http;
         this.id = id;
         this.directory = directory;
         this.address = address;
@@ -40,6 +42,11 @@ public final class Node implements AutoCloseable {
     /** Where clients connect. */
     public String address() {
         return address;
+    }
+
+    /** Where gokafka serves HTTP. */
+    public String http() {
+        return http;
     }
 
     /** Where its files are. */

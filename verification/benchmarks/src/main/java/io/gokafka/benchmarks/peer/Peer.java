@@ -123,7 +123,7 @@ public final class Peer implements AutoCloseable {
         List<Node> nodes = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
             Path own = Files.createDirectories(directory.resolve("node" + i));
-            nodes.add(new Node(Integer.toString(i), own, freeAddress()));
+            nodes.add(new Node(Integer.toString(i), own, freeAddress(), freeAddress()));
         }
         return nodes;
     }

@@ -112,7 +112,8 @@ final class MonitoringMappings {
                         .setPartition(Values.write(log.partition()))
                         .setLogBytes(log.bytes())
                         .setStart(log.start())
-                        .setHighWatermark(log.highWatermark())));
+                        .setHighWatermark(log.highWatermark())
+                        .setLeads(log.leads())));
         usage.traffic().forEach((topic, traffic) -> message.putTraffic(topic, write(traffic)));
         usage.groups().forEach(group -> message.addGroups(write(group)));
         return message.build();
@@ -196,7 +197,11 @@ final class MonitoringMappings {
 
     private static DescribeUsage.Log read(LogUsage log) {
         return new DescribeUsage.Log(
-                Values.read(log.getPartition()), log.getLogBytes(), log.getStart(), log.getHighWatermark());
+                Values.read(log.getPartition()),
+                log.getLogBytes(),
+                log.getStart(),
+                log.getHighWatermark(),
+                log.getLeads());
     }
 
     private static DescribeUsage.Group read(GroupUsage group) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
@@ -12,6 +13,7 @@ import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Wire;
 import io.gokafka.transport.kafka.api.World;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
@@ -31,6 +33,7 @@ class ConfigApisTest {
     private static final byte TOPIC = 2;
     private static final byte BROKER = 4;
     private static final byte LOGGER = 8;
+    private static final byte UNKNOWN = 64;
 
     private final Asked broker = ClusterSamples.broker()
             .with(
@@ -114,7 +117,23 @@ class ConfigApisTest {
     void whatHasNoSettingsIsRefused() {
         assertEquals(
                 Errors.INVALID_REQUEST.code(),
-                describe(resource(LOGGER, "1"), false).errorCode());
+                describe(resource(UNKNOWN, "1"), false).errorCode());
+    }
+
+    @Test
+    void levelsOfLoggersAreToldAndChanged() {
+        broker.with(AlterLogLevels.class, _ -> new AlterLogLevels.Result(Map.of("root", "info")));
+        IncrementalAlterConfigsRequestData.AlterConfigsResource loggers = incremental(LOGGER, "1");
+        loggers.configs().add(change("io.gokafka.raft", 0, "DEBUG"));
+        loggers.configs().add(change("root", 1, null));
+
+        assertEquals(List.of(Errors.NONE), alter(loggers));
+        assertEquals(
+                Map.of("io.gokafka.raft", "DEBUG", "root", "default"),
+                broker.only(AlterLogLevels.class).levels());
+        assertEquals(
+                "INFO",
+                describe(resource(LOGGER, "1"), false).configs().getFirst().value());
     }
 
     @Test
@@ -157,7 +176,7 @@ class ConfigApisTest {
                         Errors.INVALID_REQUEST,
                         Errors.INVALID_REQUEST,
                         Errors.INVALID_REQUEST),
-                alter(noValue, strange, twice, incremental(BROKER, "1"), incremental(LOGGER, "1")));
+                alter(noValue, strange, twice, incremental(BROKER, "1"), incremental(UNKNOWN, "1")));
         assertEquals(List.of(), broker.all(AlterTopicConfig.class));
     }
 
