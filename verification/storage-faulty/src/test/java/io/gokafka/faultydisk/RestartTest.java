@@ -179,8 +179,54 @@ class RestartTest {
     @Test
     void voteThatAStartFindsSurvivesAPowerLoss() throws IOException {
         whatAStartFindsSurvives(
-                RestartTest::filled,
-                storage -> filled(storage).votes().store(new Vote(7, Optional.of(new BrokerId("n1")))));
+                RestartTest::filled, storage -> filled(storage).votes().store(vote(7)));
+    }
+
+    @Test
+    void voteThatIsWrittenInPlaceSurvivesAPowerLossOnceAStartFindsIt() throws IOException {
+        whatAStartFindsSurvives(
+                storage -> filled(storage).votes().store(vote(6)),
+                storage -> filled(storage).votes().store(vote(7)));
+    }
+
+    @Test
+    void voteThatWasWrittenInPlaceSurvivesAPowerLoss() throws IOException {
+        var _ = votedIn(6, 7);
+
+        assertEquals(vote(7), voteAfterAPowerLoss());
+    }
+
+    @Test
+    void voteWhoseSyncFailedSurvivesAPowerLossOnceAStartReliesOnIt() throws IOException {
+        ReplicaStore failing = votedIn(6);
+        faults = Faults.whenSyncFails();
+        assertThrows(StorageException.class, () -> failing.votes().store(vote(7)));
+        faults = Faults.NONE;
+
+        Vote found = open(nobody()).open(LOG, LogConfig.DEFAULT).votes().load();
+
+        assertEquals(found, voteAfterAPowerLoss());
+    }
+
+    private ReplicaStore votedIn(long... terms) throws IOException {
+        data = Files.createDirectory(root.resolve("data"));
+        journal = root.resolve("journal");
+        ReplicaStore store = open(nobody()).open(LOG, LogConfig.DEFAULT);
+        for (long term : terms) {
+            store.votes().store(vote(term));
+        }
+        return store;
+    }
+
+    private Vote voteAfterAPowerLoss() throws IOException {
+        PowerLoss.loseAll(journal);
+        try (Storage storage = open(nobody())) {
+            return storage.open(LOG, LogConfig.DEFAULT).votes().load();
+        }
+    }
+
+    private static Vote vote(long term) {
+        return new Vote(term, Optional.of(new BrokerId("n1")));
     }
 
     @Test

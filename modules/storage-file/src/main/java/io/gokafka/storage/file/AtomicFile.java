@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * A small file that is replaced as a whole: written beside, synced, renamed over the old one, the directory synced. After a
- * crash the old or the new content is there.
+ * crash the old or the new content is there. {@link #overwrite} promises the same for less.
  *
  * @param directory where it is; exists
  * @param name its file name
@@ -20,6 +20,7 @@ import java.util.Optional;
  */
 record AtomicFile(Path directory, String name, int magic) {
     private static final String TEMPORARY = ".tmp";
+    private static final int SECTOR = 512;
 
     Path path() {
         return directory.resolve(name);
@@ -50,14 +51,44 @@ record AtomicFile(Path directory, String name, int magic) {
         }
     }
 
+    /** Makes the file, in a directory that nobody reads before it is synced: a crash may leave a part of the content. */
+    void create(ByteBuffer content) throws IOException {
+        DiskFiles.createSynced(path(), Checksummed.frame(magic, content));
+    }
+
+    /**
+     * As {@link #replace}, with one sync and no new file where the content keeps its length and fits into a sector, which a disk writes whole
+     * or not at all. When this does not return, the new content may be read though it is not on disk: see {@link #writeAgain}.
+     */
+    void overwrite(ByteBuffer content) throws IOException {
+        byte[] frame = Checksummed.frame(magic, content);
+        if (frame.length <= SECTOR && DiskFiles.sizeOf(path()) == frame.length) {
+            DiskFiles.overwriteSynced(path(), frame);
+        } else {
+            replace(content);
+        }
+    }
+
+    /** Makes durable what an {@link #overwrite} may have left. A sync alone would not do, for the reason that {@link TailRewrite} gives. */
+    void writeAgain() throws IOException {
+        Optional<ByteBuffer> content;
+        try {
+            content = read();
+        } catch (CorruptLogException toldByTheNextRead) {
+            return;
+        }
+        if (content.isPresent()) {
+            overwrite(content.get());
+        }
+    }
+
     /** Replaces the content, durably. */
     void replace(ByteBuffer content) throws IOException {
         Path temporary = directory.resolve(name + TEMPORARY);
         if (!DiskFiles.isAbsent(temporary)) {
             Files.delete(temporary);
         }
-        DiskFiles.createFile(temporary);
-        DiskFiles.writeSynced(temporary, Checksummed.frame(magic, content));
+        DiskFiles.createSynced(temporary, Checksummed.frame(magic, content));
         Files.move(temporary, path(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         DiskFiles.syncDirectory(directory);
     }

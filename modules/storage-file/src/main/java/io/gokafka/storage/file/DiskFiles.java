@@ -16,6 +16,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Files and directories that belong to their owner alone, and directory entries that survive a crash. */
@@ -23,11 +24,13 @@ final class DiskFiles {
     private static final boolean POSIX =
             FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
-    private DiskFiles() {}
+    private static final FileAttribute<?>[] OWNER_ONLY_FILE = attributes("rw-------");
+    private static final FileAttribute<?>[] OWNER_ONLY_DIRECTORY = attributes("rwx------");
+    private static final Set<OpenOption> READ = Set.of(StandardOpenOption.READ);
+    private static final Set<OpenOption> WRITE = Set.of(StandardOpenOption.WRITE);
+    private static final Set<OpenOption> CREATE = Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE);
 
-    static FileAttribute<?>[] ownerOnlyFile() {
-        return attributes("rw-------");
-    }
+    private DiskFiles() {}
 
     private static FileAttribute<?>[] attributes(String permissions) {
         return POSIX
@@ -38,25 +41,33 @@ final class DiskFiles {
     }
 
     static void createDirectory(Path directory) throws IOException {
-        Files.createDirectory(directory, attributes("rwx------"));
+        Files.createDirectory(directory, OWNER_ONLY_DIRECTORY);
     }
 
     /** An empty file, which must not be there yet; its name is durable after {@link #syncDirectory}. */
     static void createFile(Path file) throws IOException {
-        Files.createFile(file, ownerOnlyFile());
+        Files.createFile(file, OWNER_ONLY_FILE);
     }
 
-    /** Fills an empty file, durably, also when the thread is interrupted. */
-    static void writeSynced(Path file, byte[] content) throws IOException {
-        uninterruptibly(file, StandardOpenOption.WRITE, channel -> {
+    /** Makes a file with a content, which is durable, also when the thread is interrupted; its name is after {@link #syncDirectory}. */
+    static void createSynced(Path file, byte[] content) throws IOException {
+        uninterruptibly(file, CREATE, channel -> {
             writeAll(channel, ByteBuffer.wrap(content), 0);
             channel.force(true);
         });
     }
 
+    /** Replaces the first bytes of a file, durably, also when the thread is interrupted. */
+    static void overwriteSynced(Path file, byte[] content) throws IOException {
+        uninterruptibly(file, WRITE, channel -> {
+            writeAll(channel, ByteBuffer.wrap(content), 0);
+            channel.force(false);
+        });
+    }
+
     /** Replaces the first bytes of a file, not durably, also when the thread is interrupted. */
     static void writeOver(Path file, ByteBuffer bytes) throws IOException {
-        uninterruptibly(file, StandardOpenOption.WRITE, channel -> writeAll(channel, bytes, 0));
+        uninterruptibly(file, WRITE, channel -> writeAll(channel, bytes, 0));
     }
 
     /** Writes a buffer, from its start to its limit, to a position of a file. */
@@ -70,7 +81,7 @@ final class DiskFiles {
 
     /** Makes the names in a directory durable, also when the thread is interrupted. */
     static void syncDirectory(Path directory) throws IOException {
-        uninterruptibly(directory, StandardOpenOption.READ, channel -> channel.force(true));
+        uninterruptibly(directory, READ, channel -> channel.force(true));
     }
 
     /** Something that is done with an open channel, perhaps more than once. */
@@ -79,11 +90,11 @@ final class DiskFiles {
     }
 
     /** An interrupt closes the channel: then all is done again on another one, and the interrupt put back afterwards. */
-    private static void uninterruptibly(Path path, OpenOption option, Use use) throws IOException {
+    private static void uninterruptibly(Path path, Set<OpenOption> options, Use use) throws IOException {
         boolean interrupted = Thread.interrupted();
         try {
             while (true) {
-                try (FileChannel channel = FileChannel.open(path, option)) {
+                try (FileChannel channel = FileChannel.open(path, options, OWNER_ONLY_FILE)) {
                     use.of(channel);
                     return;
                 } catch (ClosedByInterruptException e) {
@@ -102,7 +113,14 @@ final class DiskFiles {
      * which cost more than the rest of opening an empty log.
      */
     static boolean isAbsent(Path path) throws IOException {
-        return path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class) == null;
+        return sizeOf(path) < 0;
+    }
+
+    /** Bytes of a file; -1 when it is {@linkplain #isAbsent absent}. */
+    static long sizeOf(Path path) throws IOException {
+        BasicFileAttributes found =
+                path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class);
+        return found == null ? -1 : found.size();
     }
 
     static List<Path> list(Path directory) throws IOException {

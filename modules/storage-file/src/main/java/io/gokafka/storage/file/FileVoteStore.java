@@ -25,6 +25,11 @@ final class FileVoteStore implements VoteStore {
         this.file = new AtomicFile(directory, "vote", MAGIC);
     }
 
+    /** Makes the vote durable that a store has left which failed or was killed. */
+    synchronized void writeAgain() throws IOException {
+        file.writeAgain();
+    }
+
     @Override
     public synchronized Vote load() {
         return file.read()
@@ -35,7 +40,7 @@ final class FileVoteStore implements VoteStore {
     @Override
     public synchronized void store(Vote vote) {
         try {
-            notes.during(() -> file.replace(ByteBuffer.wrap(VoteCodec.encode(vote))));
+            notes.during(() -> file.overwrite(ByteBuffer.wrap(VoteCodec.encode(vote))));
         } catch (IOException e) {
             throw new StorageException("cannot store the vote in " + file.path(), e);
         }

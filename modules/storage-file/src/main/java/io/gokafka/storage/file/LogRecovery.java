@@ -51,7 +51,8 @@ final class LogRecovery {
     static void create(Path directory, long serial) throws IOException {
         SegmentInfo first = SegmentInfo.empty(serial, 1, 0);
         DiskFiles.createFile(directory.resolve(first.fileName()));
-        Manifest.empty(1, 0, 0, first).write(directory);
+        Manifest.empty(1, 0, 0, first).create(directory);
+        DiskFiles.syncDirectory(directory);
     }
 
     /**
@@ -109,6 +110,7 @@ final class LogRecovery {
         // before; and they are in the file system's journal, which takes no more changes after a sync of it failed.
         if (unsynced) {
             DiskFiles.syncDirectory(context.directory());
+            new FileVoteStore(context.directory()).writeAgain();
         }
         Optional<SparseIndex> kept = manifest.cleanEnd().isPresent() ? IndexCache.read(active) : Optional.empty();
         if (kept.isPresent()) {

@@ -72,6 +72,11 @@ record Manifest(
         file(directory).replace(encode());
     }
 
+    /** Writes the first one, see {@link AtomicFile#create}. */
+    void create(Path directory) throws IOException {
+        file(directory).create(encode());
+    }
+
     private ByteBuffer encode() {
         ByteBuffer out = ByteBuffer.allocate(FIXED + (terms.starts().size() * 3 + segments.size() * 6) * Long.BYTES);
         out.putLong(firstIndex).putLong(startOffset).putLong(terms.previousTerm());

@@ -130,7 +130,7 @@ class StartTest {
 
     /** Whoever has the old file open, or a crash in the middle, finds all of the old content. */
     @Test
-    void voteAndSnapshotAreReplacedAndNeverWrittenOver() throws IOException {
+    void snapshotAndVoteOfAnotherLengthAreReplacedAndNeverWrittenOver() throws IOException {
         try (FileStorage storage = files.open()) {
             ReplicaStore store = storage.open(LogFiles.LOG, LogFiles.ONE_SEGMENT);
             store.votes().store(new Vote(3, Optional.of(new BrokerId("node1"))));
@@ -138,7 +138,7 @@ class StartTest {
             for (String name : List.of("vote", "snapshot")) {
                 Files.createLink(root.resolve(name), files.directory().resolve(name));
             }
-            store.votes().store(new Vote(4, Optional.of(new BrokerId("node2"))));
+            store.votes().store(new Vote(4, Optional.of(new BrokerId("node22"))));
             store.snapshots().store(new Snapshot(2, 1, 2, List.of(new BrokerId("node1")), new byte[30]));
         }
         assertEquals(3, new FileVoteStore(root).load().term());
