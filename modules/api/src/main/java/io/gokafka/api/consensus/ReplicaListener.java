@@ -39,6 +39,14 @@ public interface ReplicaListener {
         return true;
     }
 
+    /**
+     * Whether the broker waits until more replicas have an entry than the majority that commits it. If not, a leader may send entries to
+     * the other replicas a fraction of a second later. Asked of a leader at each append.
+     */
+    default boolean waitsForMoreThanMajority() {
+        return false;
+    }
+
     /** The replica has stopped for good, because going on might lose or show wrong data. */
     void onFailure(Throwable fault);
 }

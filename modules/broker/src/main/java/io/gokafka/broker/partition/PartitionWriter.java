@@ -92,6 +92,9 @@ public final class PartitionWriter {
                     "the disk of the partition's leader is full: nothing was written; try again when there is space");
         }
         boolean needsMore = acks == Acks.ALL && inSync.needsMoreThanCommit(topic.minInSync());
+        if (acks == Acks.ALL) {
+            replica.waitForMoreThanMajority(needsMore);
+        }
         long appendTime = -1;
         if (topic.timestamps().logAppendTime()) {
             batch.stampAppendTime(now);

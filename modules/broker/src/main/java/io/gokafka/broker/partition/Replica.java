@@ -46,6 +46,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     private final AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
     private final HighWatermark highWatermark = new HighWatermark();
     private volatile boolean begun;
+    private volatile boolean waitsForMore;
     private volatile @Nullable ReplicaGroup group;
     private volatile Role role = new Role.Follower(0, Optional.empty());
     private volatile long commitIndex;
@@ -280,6 +281,16 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     @Override
     public void onSnapshot(Snapshot snapshot) {
         listeners.forEach(l -> l.onSnapshot(snapshot));
+    }
+
+    @Override
+    public boolean waitsForMoreThanMajority() {
+        return waitsForMore;
+    }
+
+    /** Notes whether producers wait for more replicas than a commit needs. */
+    void waitForMoreThanMajority(boolean waits) {
+        waitsForMore = waits;
     }
 
     @Override

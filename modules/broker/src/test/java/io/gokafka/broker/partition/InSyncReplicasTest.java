@@ -4,6 +4,7 @@ import static io.gokafka.broker.fake.TestBatches.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Acks;
@@ -49,6 +50,16 @@ final class InSyncReplicasTest {
         assertEquals(List.of(), world.values());
         Await.result(world.send(plain("b"), Acks.LEADER, PartitionWorld.LONG));
         assertEquals(List.of("b"), world.values(), "only those who want all of them care");
+    }
+
+    @Test
+    void consensusIsToldWhetherMoreThanAMajorityIsWaitedFor() {
+        var _ = world.send(plain("a"));
+        assertTrue(world.partition().replica().waitsForMoreThanMajority());
+
+        world.configure(Map.of("min.insync.replicas", "2"));
+        var _ = world.send(plain("b"));
+        assertFalse(world.partition().replica().waitsForMoreThanMajority());
     }
 
     @Test

@@ -31,6 +31,18 @@ public record EntryChunk(long first, long last, long prevTerm, byte[] array, int
         return new EntryChunk(first, last, prevTerm, all.array(), 0, size);
     }
 
+    /** Of chunks that follow each other; a single one is not copied. */
+    public static EntryChunk joined(List<EntryChunk> run) {
+        EntryChunk head = run.getFirst();
+        if (run.size() == 1) {
+            return head;
+        }
+        ByteBuffer all =
+                ByteBuffer.allocate(run.stream().mapToInt(EntryChunk::length).sum());
+        run.forEach(each -> all.put(each.array, each.offset, each.length));
+        return new EntryChunk(head.first, run.getLast().last, head.prevTerm, all.array(), 0, all.capacity());
+    }
+
     /** Of what was read from a log, from an index on. */
     public static EntryChunk read(long first, long prevTerm, EntryRun read) {
         ByteBuffer copy =

@@ -31,6 +31,7 @@ final class LeaderState {
     private final Map<BrokerId, Progress> others = new ConcurrentHashMap<>();
     private final List<Barrier> barriers = new ArrayList<>();
     private final LeaderConfirmation confirmation;
+    private final SpareFollowers spares;
 
     /** Begins a term with its first entry. */
     LeaderState(GroupContext context, RoleChanges roles, long term, List<BrokerId> voters) {
@@ -40,6 +41,7 @@ final class LeaderState {
         this.term = term;
         this.replicator = new Replicator(context, roles, term);
         this.confirmation = new LeaderConfirmation(context, replicator, others.values());
+        this.spares = new SpareFollowers(context, replicator, others.values());
         RecordBatch first = VotersValue.toBatch(voters, !voters.equals(logState.voters()), context.wallMillis());
         termStart = logState.lastIndex() + 1;
         append(List.of(first));
@@ -121,6 +123,12 @@ final class LeaderState {
         }
     }
 
+    private void feedUnlessSpare(Progress progress) {
+        if (!spares.holds(progress)) {
+            feed(progress);
+        }
+    }
+
     /** What followers may take for committed: nothing before the term's first entry is (Raft, section 5.4.2). */
     long commitToShow() {
         return termCommitted() ? logState.commit() : 0;
@@ -139,7 +147,7 @@ final class LeaderState {
         if (takeNew && proposals.hasQueued()) {
             appendQueued();
         }
-        others.values().forEach(this::feed);
+        others.values().forEach(takeNew ? this::feedUnlessSpare : this::feed); // a successor needs all
         if (logState.durable() < logState.lastIndex()) {
             context.syncer().request(logState.lastIndex());
         }
@@ -172,6 +180,7 @@ final class LeaderState {
         }
         logState.append(buffers);
         replicator.remember(first, prevTerm, buffers);
+        spares.appended(buffers);
     }
 
     void onAck(BrokerId from, RaftMessage.AppendAck ack) {
@@ -221,7 +230,7 @@ final class LeaderState {
         if (context.commitTo(commit)) {
             proposals.committedUpTo(commit);
             completeBarriers();
-            others.values().forEach(this::feed);
+            others.values().forEach(this::feedUnlessSpare);
         }
         long everywhere = logState.commit();
         for (Progress progress : others.values()) {

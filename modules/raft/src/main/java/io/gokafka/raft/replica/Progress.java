@@ -100,7 +100,12 @@ final class Progress {
     }
 
     boolean hasRoom(int window) {
-        return inFlightBytes < (cautious ? 1 : window) && !reading;
+        return room(window) > 0 && !reading;
+    }
+
+    /** Bytes that may still be sent before it answers. One message may go beyond that. */
+    long room(int window) {
+        return (cautious ? 1 : window) - inFlightBytes;
     }
 
     boolean awaiting() {

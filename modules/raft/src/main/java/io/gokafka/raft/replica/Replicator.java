@@ -62,6 +62,11 @@ final class Replicator {
         tail.add(EntryChunk.of(firstIndex + from, prevTerm, batches.subList(from, batches.size())));
     }
 
+    /** Bytes in memory from the piece that begins at an index to the log's end; 0 when there is no such piece. */
+    long cachedFrom(long index) {
+        return tail.bytesFrom(index);
+    }
+
     void forgetUpTo(long index) {
         tail.dropUpTo(index);
     }
@@ -116,7 +121,11 @@ final class Replicator {
     private void stream(Progress to, long commit) {
         while (to.hasRoom(context.settings().window())
                 && to.next() <= context.logState().lastIndex()) {
-            Optional<EntryChunk> chunk = tail.from(to.next());
+            Optional<EntryChunk> chunk = tail.joinedFrom(
+                    to.next(),
+                    Math.min(
+                            context.settings().maxMessage(),
+                            to.room(context.settings().window())));
             if (chunk.isEmpty()) {
                 read(to);
                 return;

@@ -2,17 +2,23 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.raft.message.EntryChunk;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The latest entries as they were sent, so that replicas that keep up are fed without reading. For the group's thread. */
 final class TailCache {
+    /** A chunk, and how many bytes were added before it. */
+    private record Kept(EntryChunk chunk, long position) {}
+
     private final int maxBytes;
     private final Deque<EntryChunk> chunks = new ArrayDeque<>();
-    private final Map<Long, EntryChunk> byFirst = new HashMap<>();
+    private final Map<Long, Kept> byFirst = new HashMap<>();
     private long bytes;
+    private long added;
 
     TailCache(int maxBytes) {
         this.maxBytes = maxBytes;
@@ -20,7 +26,8 @@ final class TailCache {
 
     void add(EntryChunk chunk) {
         chunks.addLast(chunk);
-        byFirst.put(chunk.first(), chunk);
+        byFirst.put(chunk.first(), new Kept(chunk, added));
+        added += chunk.length();
         bytes += chunk.length();
         while (bytes > maxBytes && chunks.size() > 1) {
             removeFirst();
@@ -29,7 +36,26 @@ final class TailCache {
 
     /** The chunk that begins at an index. */
     Optional<EntryChunk> from(long first) {
-        return Optional.ofNullable(byFirst.get(first));
+        return Optional.ofNullable(byFirst.get(first)).map(Kept::chunk);
+    }
+
+    /** The same, joined with as many of the next ones as fit into so many bytes. */
+    Optional<EntryChunk> joinedFrom(long first, long mostBytes) {
+        List<EntryChunk> run = new ArrayList<>();
+        long size = 0;
+        Kept next = byFirst.get(first);
+        while (next != null && (run.isEmpty() || size + next.chunk().length() <= mostBytes)) {
+            run.add(next.chunk());
+            size += next.chunk().length();
+            next = byFirst.get(next.chunk().last() + 1);
+        }
+        return run.isEmpty() ? Optional.empty() : Optional.of(EntryChunk.joined(run));
+    }
+
+    /** Bytes of the chunk that begins at an index and of all behind it; 0 when there is none. */
+    long bytesFrom(long first) {
+        Kept kept = byFirst.get(first);
+        return kept == null ? 0 : added - kept.position();
     }
 
     /** Everybody has the entries up to an index. */

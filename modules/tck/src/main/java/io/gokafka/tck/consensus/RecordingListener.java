@@ -15,6 +15,7 @@ public final class RecordingListener implements ReplicaListener {
     private final List<String> violations = new CopyOnWriteArrayList<>();
     private final AtomicInteger inside = new AtomicInteger();
     private volatile boolean full;
+    private volatile boolean waitsForMore;
     private volatile long commitIndex;
     private volatile long highWatermark;
 
@@ -48,6 +49,16 @@ public final class RecordingListener implements ReplicaListener {
     @Override
     public void onSnapshot(Snapshot snapshot) {
         call(() -> snapshots.add(snapshot));
+    }
+
+    @Override
+    public boolean waitsForMoreThanMajority() {
+        return waitsForMore;
+    }
+
+    /** From now on the broker waits for more replicas than a commit needs. */
+    public void waitForMoreThanMajority() {
+        waitsForMore = true;
     }
 
     @Override

@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 final class ProducerWorkload extends Loop {
     private static final Duration TICK = Duration.ofMillis(10);
 
+    /** Leaders send batches of this size to one follower first, so faults must meet some. */
+    private static final int FULL_BATCH = 8 << 10;
+
+    private static final int FULL_BATCH_EVERY = 50;
+
     private final Run run;
     private final WorkloadPlan.ProducerPlan plan;
     private final ClientTimes times;
@@ -35,7 +40,8 @@ final class ProducerWorkload extends Loop {
         List<TopicPartition> partitions = plan.partitions();
         int due = pace.due(System.nanoTime(), random);
         for (int i = 0; i < due && !current.isBroken() && !isStopped(); i++) {
-            current.send(partitions.get(random.nextInt(partitions.size())), random.nextInt(plan.maxPadding() + 1));
+            int padding = random.nextInt(FULL_BATCH_EVERY) == 0 ? FULL_BATCH : random.nextInt(plan.maxPadding() + 1);
+            current.send(partitions.get(random.nextInt(partitions.size())), padding);
         }
         pause(TICK);
     }
