@@ -24,6 +24,13 @@ import java.util.Optional;
 /**
  * Administration of users, rules and quotas. A change is durable when its method returns, and all brokers follow it within moments. Fails as
  * {@link GokafkaClient} says. Safe for use by several threads.
+ *
+ * {@snippet :
+ * void letRead(GokafkaClient client, String user, String password) {
+ *     client.access().createUser(user, password);
+ *     client.access().addRules(List.of(Acl.allow(user, Operation.READ, ResourceType.TOPIC, "orders*")));
+ * }
+ * }
  */
 public final class Access {
     private final Caller caller;
