@@ -27,8 +27,9 @@ class ExamplesTest {
     private static final Path SOURCES = Path.of("src/main/java/io/gokafka/client");
     private static final Pattern SNIPPET =
             Pattern.compile("\\{@snippet :\\R(.*)\\R \\* }\\R(?= \\*/| \\*\\R)", Pattern.DOTALL);
-    private static final String IMPORTS = "import io.gokafka.api.*; import io.gokafka.api.security.*; import io.gokafka.api.record.Header;"
-            + " import io.gokafka.api.request.*; import io.gokafka.client.*; import java.time.Duration; import java.util.*;";
+    private static final String IMPORTS =
+            "import io.gokafka.api.*; import io.gokafka.api.security.*; import io.gokafka.api.record.Header;"
+                    + " import io.gokafka.api.request.*; import io.gokafka.client.*; import java.time.Duration; import java.util.*;";
 
     @TestFactory
     Stream<DynamicTest> everyPublicTypeHasAnExampleThatCompiles(@TempDir Path out) throws IOException {
