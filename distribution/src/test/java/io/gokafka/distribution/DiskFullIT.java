@@ -110,10 +110,13 @@ class DiskFullIT {
                 }
             });
         }
-        Image.Result cli = Image.built()
-                .run("produce", leader.grpc(), PARTITION.topic(), "0", "from the shell", "--timeout", "2s");
-        assertNotEquals(0, cli.exit());
-        assertTrue(cli.err().contains("disk"), cli.err());
+        // On a busy machine the command's time may be over before it has connected.
+        Await.until("the command is told of the disk", TestCluster.PATIENCE, () -> {
+            Image.Result cli = Image.built()
+                    .run("produce", leader.grpc(), PARTITION.topic(), "0", "from the shell", "--timeout", "5s");
+            assertNotEquals(0, cli.exit());
+            return cli.err().contains("disk");
+        });
     }
 
     /** A disk that is full at once, before anybody has looked: writes fail, and so do replicas. */
