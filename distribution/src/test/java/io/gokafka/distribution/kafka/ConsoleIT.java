@@ -29,12 +29,14 @@ class ConsoleIT {
     @Test
     void recordIsFoundGroupIsResetAndTopicIsMadeByKeyboard(Kafka kafka) throws Exception {
         String topic = kafka.topic(3);
+        long first = System.currentTimeMillis() - 1_000_000; // a time for each, so that one record is the newest
         try (var producer = kafka.producer("batch.size", 1 << 18, "linger.ms", 20)) {
             for (int i = 0; i < 1_000_000; i++) {
                 String item = i == 987_654 ? "needle " + MARKUP : "hay";
                 var _ = producer.send(new ProducerRecord<>(
                         topic,
                         i % 3,
+                        first + i,
                         "order-" + i,
                         "{\"id\":9007199254740993,\"item\":\"" + item + "\",\"paid\":true}"));
             }
