@@ -17,10 +17,16 @@ import java.util.Optional;
  * @param directory where it is; exists
  * @param name its file name
  * @param magic what the file is, as its first four bytes
+ * @param syncs makes a replacement durable. What is written in place takes one sync of its own, which is sooner done
  */
-record AtomicFile(Path directory, String name, int magic) {
+record AtomicFile(Path directory, String name, int magic, BulkSync syncs) {
     private static final String TEMPORARY = ".tmp";
     private static final int SECTOR = 512;
+
+    /** One that is always synced on its own. */
+    AtomicFile(Path directory, String name, int magic) {
+        this(directory, name, magic, BulkSync.NEVER);
+    }
 
     Path path() {
         return directory.resolve(name);
@@ -51,9 +57,9 @@ record AtomicFile(Path directory, String name, int magic) {
         }
     }
 
-    /** Makes the file, in a directory that nobody reads before it is synced: a crash may leave a part of the content. */
-    void create(ByteBuffer content) throws IOException {
-        DiskFiles.createSynced(path(), Checksummed.frame(magic, content));
+    /** The bytes of the file when it has a content. */
+    byte[] bytesOf(ByteBuffer content) {
+        return Checksummed.frame(magic, content);
     }
 
     /**
@@ -88,8 +94,8 @@ record AtomicFile(Path directory, String name, int magic) {
         if (!DiskFiles.isAbsent(temporary)) {
             Files.delete(temporary);
         }
-        DiskFiles.createSynced(temporary, Checksummed.frame(magic, content));
+        syncs.createSynced(temporary, Checksummed.frame(magic, content));
         Files.move(temporary, path(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        DiskFiles.syncDirectory(directory);
+        syncs.syncDirectory(directory);
     }
 }

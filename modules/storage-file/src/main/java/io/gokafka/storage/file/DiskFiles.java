@@ -49,6 +49,11 @@ final class DiskFiles {
         Files.createFile(file, OWNER_ONLY_FILE);
     }
 
+    /** Makes a file with a content, not durably, also when the thread is interrupted. */
+    static void create(Path file, byte[] content) throws IOException {
+        uninterruptibly(file, CREATE, channel -> writeAll(channel, ByteBuffer.wrap(content), 0));
+    }
+
     /** Makes a file with a content, which is durable, also when the thread is interrupted; its name is after {@link #syncDirectory}. */
     static void createSynced(Path file, byte[] content) throws IOException {
         uninterruptibly(file, CREATE, channel -> {

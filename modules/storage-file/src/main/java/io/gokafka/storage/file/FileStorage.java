@@ -47,7 +47,7 @@ final class FileStorage implements Storage {
                 }
                 shared.journal().files().forget(id);
                 if (!directories.exists(id)) {
-                    directories.create(id);
+                    directories.create(id, shared.bulk());
                 }
                 return open(new LogContext(id, directories.of(id), config, shared), onClose);
             } catch (IOException e) {
@@ -60,7 +60,8 @@ final class FileStorage implements Storage {
         FilePartitionLog log = FilePartitionLog.open(context);
         return new SimpleReplicaStore(
                 log,
-                new FileVoteStore(context.directory(), context.notes()),
+                new FileVoteStore(
+                        context.directory(), context.notes(), context.shared().bulk()),
                 new FileSnapshotStore(context.directory(), context.notes()),
                 log::close,
                 onClose);
@@ -125,6 +126,7 @@ final class FileStorage implements Storage {
         try {
             stores.close();
         } finally {
+            shared.bulk().close();
             shared.journal().files().close();
             shared.unsynced().close();
         }

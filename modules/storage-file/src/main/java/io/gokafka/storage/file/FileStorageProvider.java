@@ -14,6 +14,7 @@ import java.util.Optional;
 /** The storage named {@code file}: segment files in the broker's data directory. */
 public final class FileStorageProvider implements StorageProvider {
     private final JournalUse journal;
+    private final BulkUse bulk;
 
     /** For the service loader. */
     public FileStorageProvider() {
@@ -22,7 +23,13 @@ public final class FileStorageProvider implements StorageProvider {
 
     /** Uses the journal otherwise. */
     FileStorageProvider(JournalUse journal) {
+        this(journal, BulkUse.WHEN_SHARED);
+    }
+
+    /** Uses the journal and syncs of the whole file system otherwise. */
+    FileStorageProvider(JournalUse journal, BulkUse bulk) {
         this.journal = journal;
+        this.bulk = bulk;
     }
 
     @Override
@@ -47,7 +54,7 @@ public final class FileStorageProvider implements StorageProvider {
         try {
             directories.removeLeftovers();
             shared = LogContext.Shared.of(
-                    settings, context.directory(), journal, UnsyncedLogs.open(directories), context.clock());
+                    settings, context.directory(), journal, bulk, UnsyncedLogs.open(directories), context.clock());
         } catch (IOException e) {
             throw new StorageException("cannot clean up the storage directory " + context.directory(), e);
         }

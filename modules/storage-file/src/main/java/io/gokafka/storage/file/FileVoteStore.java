@@ -17,12 +17,12 @@ final class FileVoteStore implements VoteStore {
 
     /** For one that is only read. */
     FileVoteStore(Path directory) {
-        this(directory, UnsyncedLogs.Notes.NONE);
+        this(directory, UnsyncedLogs.Notes.NONE, BulkSync.NEVER);
     }
 
-    FileVoteStore(Path directory, UnsyncedLogs.Notes notes) {
+    FileVoteStore(Path directory, UnsyncedLogs.Notes notes, BulkSync syncs) {
         this.notes = notes;
-        this.file = new AtomicFile(directory, "vote", MAGIC);
+        this.file = new AtomicFile(directory, "vote", MAGIC, syncs);
     }
 
     /** Makes the vote durable that a store has left which failed or was killed. */

@@ -32,6 +32,7 @@ final class JournalFrame {
     private static final int LENGTH = 2 * Integer.BYTES;
     private static final int PASS = 3 * Integer.BYTES;
     private static final int HEADER = PASS + Long.BYTES;
+    private static final byte[] ZEROS = new byte[PAGE];
     private static final long NO_SERIAL = 0;
     private static final int PIECE_HEADER = Short.BYTES + 2 * Long.BYTES + Integer.BYTES;
 
@@ -133,11 +134,7 @@ final class JournalFrame {
         int length = buffer.position();
         buffer.putInt(0, MAGIC).putInt(LENGTH, length).putLong(PASS, pass);
         buffer.putInt(CHECKSUM, checksum(buffer, length));
-        int size = size();
-        while (buffer.position() < size) {
-            buffer.put((byte) 0);
-        }
-        return buffer.flip();
+        return buffer.put(ZEROS, 0, size() - length).flip();
     }
 
     private static int checksum(ByteBuffer buffer, int length) {

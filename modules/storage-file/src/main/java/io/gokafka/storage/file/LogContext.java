@@ -22,10 +22,16 @@ record LogContext(LogId id, Path directory, LogConfig config, Shared shared) {
             IndexCache indexes,
             WriteBuffers buffers,
             Journal journal,
+            BulkSync bulk,
             UnsyncedLogs unsynced,
             Clock clock) {
         static Shared of(
-                FileSettings settings, Path directory, JournalUse journal, UnsyncedLogs unsynced, Clock clock) {
+                FileSettings settings,
+                Path directory,
+                JournalUse journal,
+                BulkUse bulk,
+                UnsyncedLogs unsynced,
+                Clock clock) {
             WriteBuffers buffers = new WriteBuffers();
             return new Shared(
                     settings,
@@ -33,6 +39,7 @@ record LogContext(LogId id, Path directory, LogConfig config, Shared shared) {
                     new IndexCache(settings.indexInterval()),
                     buffers,
                     new Journal(directory, settings.journal(), buffers, journal),
+                    bulk.in(directory),
                     unsynced,
                     clock);
         }

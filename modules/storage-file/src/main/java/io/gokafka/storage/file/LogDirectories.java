@@ -87,11 +87,11 @@ final class LogDirectories {
     }
 
     /** Makes an empty log, durably. */
-    void create(LogId id) throws IOException {
+    void create(LogId id, BulkSync syncs) throws IOException {
         Path unfinished = root.resolve(id + UNFINISHED);
         DiskFiles.deleteTree(unfinished);
         DiskFiles.createDirectory(unfinished);
-        LogRecovery.create(unfinished, ThreadLocalRandom.current().nextLong(1, FIRST_SERIALS));
+        LogRecovery.create(unfinished, ThreadLocalRandom.current().nextLong(1, FIRST_SERIALS), syncs);
         rename(unfinished, of(id));
     }
 

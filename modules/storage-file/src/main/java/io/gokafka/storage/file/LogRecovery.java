@@ -48,11 +48,10 @@ final class LogRecovery {
      *
      * @param serial of its first segment
      */
-    static void create(Path directory, long serial) throws IOException {
+    static void create(Path directory, long serial, BulkSync syncs) throws IOException {
         SegmentInfo first = SegmentInfo.empty(serial, 1, 0);
         DiskFiles.createFile(directory.resolve(first.fileName()));
-        Manifest.empty(1, 0, 0, first).create(directory);
-        DiskFiles.syncDirectory(directory);
+        Manifest.empty(1, 0, 0, first).create(directory, syncs);
     }
 
     /**

@@ -72,9 +72,17 @@ record Manifest(
         file(directory).replace(encode());
     }
 
-    /** Writes the first one, see {@link AtomicFile#create}. */
-    void create(Path directory) throws IOException {
-        file(directory).create(encode());
+    /**
+     * Writes the first one, and makes all names in the directory durable. Nobody may read the directory before: a crash can leave a part of
+     * the content.
+     */
+    void create(Path directory, BulkSync syncs) throws IOException {
+        AtomicFile file = file(directory);
+        byte[] bytes = file.bytesOf(encode());
+        syncs.durably(() -> DiskFiles.create(file.path(), bytes), () -> {
+            DiskFiles.createSynced(file.path(), bytes);
+            DiskFiles.syncDirectory(directory);
+        });
     }
 
     private ByteBuffer encode() {

@@ -1,0 +1,107 @@
+package io.gokafka.storage.file;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the small files of many logs durable together. A new log and its first vote take five syncs of their own. While many logs are
+ * created at once, one sync of the whole file system serves all that wait. Otherwise each syncs its own files.
+ *
+ * <p>The kernel tells one sync alone of a failed write, and does not say whose it was. So after a failure this is never used again, and
+ * those who waited write and sync their own files once more.
+ *
+ * <p>Safe for use by several threads.
+ */
+final class BulkSync implements AutoCloseable {
+    /** For files that are always synced on their own. */
+    static final BulkSync NEVER = new BulkSync(Integer.MAX_VALUE, FileSystemSync.NONE);
+
+    private static final System.Logger LOG = System.getLogger(BulkSync.class.getName());
+
+    private final int fewest;
+    private final FileSystemSync fileSystem;
+    private final AtomicInteger running = new AtomicInteger();
+    private volatile boolean hasFailed;
+
+    /** The sync that has not begun yet, and whether it succeeds. */
+    private @Nullable CompletableFuture<Boolean> next;
+
+    /** @param fewest how many changes have to run at once */
+    BulkSync(int fewest, FileSystemSync fileSystem) {
+        this.fewest = fewest;
+        this.fileSystem = fileSystem;
+    }
+
+    /** As {@link DiskFiles#createSynced}. */
+    void createSynced(Path file, byte[] content) throws IOException {
+        durably(() -> DiskFiles.create(file, content), () -> DiskFiles.createSynced(file, content));
+    }
+
+    /** As {@link DiskFiles#syncDirectory}. */
+    void syncDirectory(Path directory) throws IOException {
+        durably(() -> {}, () -> DiskFiles.syncDirectory(directory));
+    }
+
+    /**
+     * Makes a change, durably.
+     *
+     * @param unsynced makes it without a sync
+     * @param alone makes it with syncs of its own, whether or not {@code unsynced} has run
+     */
+    void durably(UnsyncedLogs.Change unsynced, UnsyncedLogs.Change alone) throws IOException {
+        boolean isShared = running.incrementAndGet() >= fewest;
+        try {
+            if (isShared && !hasFailed && fileSystem.isQuick()) {
+                unsynced.run();
+                if (nextSync().join()) { // an interrupt does not end it, and is put back
+                    return;
+                }
+            }
+            alone.run();
+        } finally {
+            running.decrementAndGet();
+        }
+    }
+
+    private synchronized CompletableFuture<Boolean> nextSync() {
+        CompletableFuture<Boolean> sync = next;
+        if (sync == null) {
+            CompletableFuture<Boolean> first = new CompletableFuture<>();
+            next = first;
+            fileSystem.executor().execute(() -> run(first));
+            return first;
+        }
+        return sync;
+    }
+
+    private void run(CompletableFuture<Boolean> sync) {
+        synchronized (this) {
+            next = null; // what is written from now on may miss it
+        }
+        boolean isDurable = false;
+        try {
+            if (!hasFailed) {
+                fileSystem.sync();
+                isDurable = true;
+            }
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the file system cannot be synced as a whole, so logs sync their own files: {0}",
+                    e.getMessage());
+        } finally {
+            hasFailed = !isDurable;
+            sync.complete(isDurable);
+        }
+    }
+
+    /** For when no change runs any more. */
+    @Override
+    public void close() {
+        hasFailed = true;
+        fileSystem.close();
+    }
+}

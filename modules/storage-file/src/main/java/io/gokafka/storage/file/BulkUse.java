@@ -1,0 +1,19 @@
+package io.gokafka.storage.file;
+
+import java.nio.file.Path;
+import java.util.function.Function;
+
+/**
+ * When a {@link BulkSync} is used.
+ *
+ * @param fewest how many changes have to run at once
+ * @param fileSystem gives what syncs all below a directory
+ */
+record BulkUse(int fewest, Function<Path, FileSystemSync> fileSystem) {
+    /** When there is enough to share: a few logs sync their own files sooner. */
+    static final BulkUse WHEN_SHARED = new BulkUse(16, LinuxSync::of);
+
+    BulkSync in(Path directory) {
+        return new BulkSync(fewest, fileSystem.apply(directory));
+    }
+}

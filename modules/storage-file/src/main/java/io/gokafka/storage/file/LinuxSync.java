@@ -1,0 +1,131 @@
+package io.gokafka.storage.file;
+
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Syncs a file system by Linux's {@code syncfs}, where that is as good as a sync of each file: on local file systems, and since Linux 5.8,
+ * which reports failed writes (see the manual page). Nothing is loaded before the first use.
+ */
+final class LinuxSync implements FileSystemSync {
+    private static final System.Logger LOG = System.getLogger(LinuxSync.class.getName());
+    private static final Set<String> LOCAL = Set.of("ext4", "xfs", "btrfs");
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
+    private static final Pattern UNWRITTEN = Pattern.compile("(?:Dirty|Writeback): +(\\d{1,15}) kB");
+
+    /** A sync also writes what other programs have left in memory. This much takes an SSD a fraction of a second. */
+    private static final long MOST_UNWRITTEN_KIB = 128 << 10;
+
+    private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Path root;
+
+    /** A native call that waits must not take the carrier of a virtual thread. */
+    private final ExecutorService thread = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("storage-sync").factory(),
+            (afterClose, _) -> afterClose.run());
+
+    private @Nullable NativeDirectory directory;
+    private boolean wasTried;
+    private boolean isQuick;
+    private long lookedAt = System.nanoTime() - LOOK_AGAIN_NANOS;
+
+    private LinuxSync(Path root) {
+        this.root = root;
+    }
+
+    /** The one for a directory; {@link #NONE} on other systems. */
+    static FileSystemSync of(Path root) {
+        boolean isPossible = root.getFileSystem().equals(FileSystems.getDefault())
+                && LinuxSync.class.getModule().isNativeAccessEnabled()
+                && reportsFailedWrites(System.getProperty("os.name", ""), System.getProperty("os.version", ""));
+        return isPossible ? new LinuxSync(root) : NONE;
+    }
+
+    static boolean reportsFailedWrites(String system, String version) {
+        Matcher numbers = VERSION.matcher(version);
+        if (!system.equals("Linux") || !numbers.lookingAt()) {
+            return false;
+        }
+        int major = Integer.parseInt(numbers.group(1));
+        return major > 5 || (major == 5 && Integer.parseInt(numbers.group(2)) >= 8);
+    }
+
+    /** Whether the lines of {@code /proc/meminfo} tell of little that is still to be written. */
+    static boolean hasLittleToWrite(List<String> memory) {
+        List<Long> amounts = memory.stream()
+                .map(UNWRITTEN::matcher)
+                .filter(Matcher::matches)
+                .map(found -> Long.parseLong(found.group(1)))
+                .toList();
+        return !amounts.isEmpty() && amounts.stream().mapToLong(kib -> kib).sum() <= MOST_UNWRITTEN_KIB;
+    }
+
+    @Override
+    public synchronized boolean isQuick() {
+        long now = System.nanoTime();
+        if (now - lookedAt >= LOOK_AGAIN_NANOS) {
+            lookedAt = now;
+            try {
+                isQuick = hasLittleToWrite(Files.readAllLines(Path.of("/proc/meminfo"))) && open();
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.DEBUG, "logs sync their own files: {0}", e.getMessage());
+                isQuick = false;
+            }
+        }
+        return isQuick;
+    }
+
+    /** Once, and before anything is written for it: the kernel reports the writes that have failed since a directory was opened. */
+    private boolean open() throws IOException {
+        if (!wasTried) {
+            wasTried = true;
+            if (LOCAL.contains(Files.getFileStore(root).type())) {
+                directory = NativeDirectory.open(root);
+            }
+        }
+        return directory != null;
+    }
+
+    @Override
+    public Executor executor() {
+        return thread;
+    }
+
+    @Override
+    public void sync() throws IOException {
+        opened().orElseThrow(() -> new IOException(root + " is not open")).syncFileSystem();
+    }
+
+    private synchronized Optional<NativeDirectory> opened() {
+        return Optional.ofNullable(directory);
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+        synchronized (this) {
+            opened().ifPresent(NativeDirectory::close);
+            directory = null;
+            wasTried = true;
+        }
+    }
+}

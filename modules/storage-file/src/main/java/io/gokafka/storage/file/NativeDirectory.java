@@ -1,0 +1,84 @@
+package io.gokafka.storage.file;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
+
+/** A directory that is open in Linux's C library, for the one call that the JDK lacks. For one thread at a time. */
+final class NativeDirectory {
+    /** {@code O_RDONLY | O_CLOEXEC}. */
+    private static final int READ_ONLY = 0x80000;
+
+    private final Path path;
+    private final int descriptor;
+    private final MethodHandle syncfs;
+    private final MethodHandle fsync;
+    private final MethodHandle close;
+
+    private NativeDirectory(Path path) throws IOException {
+        this.path = path;
+        FunctionDescriptor ofDescriptor = FunctionDescriptor.of(JAVA_INT, JAVA_INT);
+        syncfs = function("syncfs", ofDescriptor);
+        fsync = function("fsync", ofDescriptor);
+        close = function("close", ofDescriptor);
+        MethodHandle open =
+                function("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT), Linker.Option.firstVariadicArg(2));
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment name = arena.allocateFrom(path.toAbsolutePath().toString());
+            descriptor = checked("open", () -> (int) open.invokeExact(name, READ_ONLY));
+        }
+    }
+
+    /** @throws IOException when it cannot be opened, or the C library lacks a function */
+    static NativeDirectory open(Path path) throws IOException {
+        return new NativeDirectory(path);
+    }
+
+    @SuppressWarnings("restricted") // the signatures are those of the manual pages
+    private static MethodHandle function(String name, FunctionDescriptor signature, Linker.Option... options)
+            throws IOException {
+        Linker linker = Linker.nativeLinker();
+        MemorySegment address =
+                linker.defaultLookup().find(name).orElseThrow(() -> new IOException("the C library lacks " + name));
+        return linker.downcallHandle(address, signature, options);
+    }
+
+    /** Makes all files and names of the directory's file system durable. Blocks: for a platform thread. */
+    void syncFileSystem() throws IOException {
+        var _ = checked("syncfs", () -> (int) syncfs.invokeExact(descriptor));
+        // An ext4 without a journal writes its last blocks after it has flushed the disk's cache.
+        var _ = checked("fsync", () -> (int) fsync.invokeExact(descriptor));
+    }
+
+    /** Nothing was written through it, so a failure loses nothing. */
+    void close() {
+        var _ = result(() -> (int) close.invokeExact(descriptor));
+    }
+
+    private interface Call {
+        int run() throws Throwable;
+    }
+
+    private int checked(String name, Call call) throws IOException {
+        int result = result(call);
+        if (result < 0) {
+            throw new IOException(name + " of " + path + " has failed; the kernel's log may say why");
+        }
+        return result;
+    }
+
+    private static int result(Call call) {
+        try {
+            return call.run();
+        } catch (Throwable e) {
+            throw new IllegalStateException("a call of the C library does not fit its signature", e);
+        }
+    }
+}

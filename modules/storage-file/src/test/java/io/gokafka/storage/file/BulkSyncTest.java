@@ -1,0 +1,142 @@
+package io.gokafka.storage.file;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.tck.consensus.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who is served by a sync of the whole file system, and who syncs alone. */
+class BulkSyncTest {
+    private final List<String> events = new CopyOnWriteArrayList<>();
+    private final BlockingQueue<Runnable> due = new LinkedBlockingQueue<>();
+    private volatile boolean isQuick = true;
+    private volatile Runnable duringSync = () -> {};
+    private volatile boolean fails;
+
+    private final FileSystemSync fileSystem = new FileSystemSync() {
+        @Override
+        public boolean isQuick() {
+            return isQuick;
+        }
+
+        @Override
+        public Executor executor() {
+            return due::add;
+        }
+
+        @Override
+        public void sync() throws IOException {
+            duringSync.run();
+            events.add("sync");
+            if (fails) {
+                throw new IOException("Input/output error");
+            }
+        }
+    };
+
+    /** Returns when the change is done, or waits for a sync. */
+    private Thread change(BulkSync syncs, String name) {
+        Thread thread = Thread.ofPlatform().start(() -> {
+            try {
+                syncs.durably(() -> events.add(name), () -> events.add(name + " alone"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        Await.until(name + " waits or is done", () -> !thread.isAlive() || thread.getState() == Thread.State.WAITING);
+        return thread;
+    }
+
+    private void runNextSync(Thread... served) throws InterruptedException {
+        due.take().run();
+        for (Thread thread : served) {
+            thread.join();
+        }
+    }
+
+    @Test
+    void allWhoWaitShareOneSync() throws InterruptedException {
+        BulkSync syncs = new BulkSync(1, fileSystem);
+        runNextSync(change(syncs, "a"), change(syncs, "b"), change(syncs, "c"));
+        assertEquals(List.of("a", "b", "c", "sync"), events);
+    }
+
+    @Test
+    void whoWritesDuringASyncWaitsForTheNext() throws InterruptedException {
+        BulkSync syncs = new BulkSync(1, fileSystem);
+        List<Thread> late = new CopyOnWriteArrayList<>();
+        duringSync = () -> late.add(change(syncs, "b"));
+        runNextSync(change(syncs, "a"));
+        assertEquals(1, due.size());
+
+        duringSync = () -> {};
+        runNextSync(late.getFirst());
+        assertEquals(List.of("a", "b", "sync", "sync"), events);
+    }
+
+    /** The failed sync may have been told of what b wrote, and the next would succeed. */
+    @Test
+    void afterAFailureAllWriteAgainOnTheirOwn() throws InterruptedException {
+        BulkSync syncs = new BulkSync(1, fileSystem);
+        List<Thread> late = new CopyOnWriteArrayList<>();
+        duringSync = () -> late.add(change(syncs, "b"));
+        fails = true;
+        runNextSync(change(syncs, "a"));
+
+        duringSync = () -> {};
+        fails = false;
+        runNextSync(late.getFirst());
+        change(syncs, "c").join();
+        assertEquals(List.of("a", "b", "sync", "a alone", "b alone", "c alone"), events);
+    }
+
+    @Test
+    void fewSyncAloneAndSoDoAllWhileMuchElseIsToBeWritten() throws InterruptedException {
+        change(new BulkSync(2, fileSystem), "a").join();
+        isQuick = false;
+        change(new BulkSync(1, fileSystem), "b").join();
+        assertEquals(List.of("a alone", "b alone"), events);
+    }
+
+    @Test
+    void onlyLinuxThatReportsFailedWritesIsTrusted() {
+        assertTrue(LinuxSync.reportsFailedWrites("Linux", "5.10.0-28-amd64"));
+        assertTrue(LinuxSync.reportsFailedWrites("Linux", "6.1.0"));
+        assertFalse(LinuxSync.reportsFailedWrites("Linux", "5.4.0-150-generic"));
+        assertFalse(LinuxSync.reportsFailedWrites("Linux", "4.18.0-553.el8"));
+        assertFalse(LinuxSync.reportsFailedWrites("Mac OS X", "15.1"));
+    }
+
+    @Test
+    void whatOthersHaveLeftToWriteCounts() {
+        assertTrue(LinuxSync.hasLittleToWrite(List.of("Cached:  9000000 kB", "Dirty:   1204 kB", "Writeback:  0 kB")));
+        assertFalse(LinuxSync.hasLittleToWrite(List.of("Dirty:   100000 kB", "Writeback:  100000 kB")));
+        assertFalse(LinuxSync.hasLittleToWrite(List.of("Cached:  1 kB")));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theSystemsAnswersArrive(@TempDir Path folder) throws IOException {
+        NativeDirectory directory = NativeDirectory.open(folder);
+        try {
+            directory.syncFileSystem();
+        } finally {
+            directory.close();
+        }
+        assertThrows(IOException.class, () -> NativeDirectory.open(folder.resolve("missing")));
+    }
+}
