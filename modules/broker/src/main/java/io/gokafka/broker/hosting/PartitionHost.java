@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -52,6 +53,7 @@ public final class PartitionHost implements AutoCloseable {
     private final VotersAlignment voters = new VotersAlignment(this::changed);
     private final Map<PartitionKey, Map<String, String>> configured = new HashMap<>();
     private final PartitionJobs jobs;
+    private final Creations creations = new Creations(INTERVAL);
 
     /** Held while a log is deleted: an orphan may be on its way already. */
     private final Object deletion = new Object();
@@ -105,7 +107,7 @@ public final class PartitionHost implements AutoCloseable {
         this.troubles = new Troubles(self, metadata, ties, repairs, room, hosted.absences());
         this.opening = new PartitionOpening(metadata, consensus, factory, hosted, this::stopped, agenda::touch);
         this.worker = Worker.of("partition-host", INTERVAL, this::pass);
-        this.jobs = new PartitionJobs(areAwaited -> PartitionJobs.most(!areAwaited && isInTheWay()), worker::wake);
+        this.jobs = new PartitionJobs(this::mostJobs, worker::wake);
         hosted.arrivals().onAsked(this::prefer);
         worker.begin();
         metadata.onChange(image -> wake());
@@ -114,6 +116,11 @@ public final class PartitionHost implements AutoCloseable {
     private void prefer(PartitionKey key) {
         askedAt = System.nanoTime();
         jobs.prefer(key);
+    }
+
+    private int mostJobs(boolean areAwaited) {
+        boolean isInTheWay = !areAwaited && isInTheWay();
+        return Math.max(PartitionJobs.most(isInTheWay), isInTheWay ? 0 : creations.jobs());
     }
 
     /** Whether opening partitions that nobody asks for holds up something else. */
@@ -242,8 +249,18 @@ public final class PartitionHost implements AutoCloseable {
     /** Opens a replica; one that has stopped is closed before. Returns false, as it is under way. */
     private boolean open(
             ClusterImage.Topic topic, PartitionKey key, Optional<HostedPartition> stopped, BooleanSupplier mayBeNew) {
-        troubles.opening(key, ties.isStored(ClusterImage.logId(topic, key.partition())));
-        work(topic, key, stopped, () -> opening.open(topic, key, mayBeNew), false);
+        boolean isStored = ties.isStored(ClusterImage.logId(topic, key.partition()));
+        troubles.opening(key, isStored);
+        if (!isStored && stopped.isEmpty()) {
+            creations.queued(key);
+        }
+        Runnable job = () -> {
+            CountDownLatch led = opening.open(topic, key, mayBeNew);
+            if (!isInTheWay()) {
+                creations.pace(key, led);
+            }
+        };
+        work(topic, key, stopped, job, false);
         return false;
     }
 
@@ -282,6 +299,7 @@ public final class PartitionHost implements AutoCloseable {
 
     private void opened(
             ClusterImage.Topic topic, PartitionKey key, Optional<RuntimeException> failure, boolean isAnew) {
+        creations.ended(key);
         if (failure.isPresent()) {
             if (troubles.afterOpening(topic, key, failure.get(), isAnew) == Remedy.BEGIN_ANEW) {
                 openAnew(topic, key, Optional.empty(), failure.get());

@@ -7,6 +7,7 @@ import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -51,11 +52,13 @@ final class PartitionOpening {
      * Opens one, unless its topic was deleted meanwhile: then its log may be deleted at the same time. What fails leaves nothing open.
      *
      * @param mayBeNew see {@link io.gokafka.api.consensus.GroupSpec}
+     * @return is counted down when the replica knows a leader, or was not opened
      */
-    void open(ClusterImage.Topic topic, PartitionKey key, BooleanSupplier mayBeNew) {
+    CountDownLatch open(ClusterImage.Topic topic, PartitionKey key, BooleanSupplier mayBeNew) {
         if (metadata.image().topic(key.topic()).isEmpty()) {
-            return;
+            return new CountDownLatch(0);
         }
+        CountDownLatch led = new CountDownLatch(1);
         HostedPartition partition = factory.create(topic, key.partition());
         Replica replica = partition.replica();
         boolean begun = false;
@@ -69,6 +72,7 @@ final class PartitionOpening {
             replica.addRoleListener(role -> {
                 if (role.leader().isPresent()) {
                     hosted.arrivals().arrived(key);
+                    led.countDown();
                 }
                 if (replica.isLeader()) {
                     onLead.accept(key);
@@ -76,6 +80,7 @@ final class PartitionOpening {
             });
             replica.open(consensus, topic.initialVoters(key.partition()), mayBeNew, () -> lastTerm(key));
             begun = true;
+            return led;
         } finally {
             if (!begun) {
                 hosted.remove(key);

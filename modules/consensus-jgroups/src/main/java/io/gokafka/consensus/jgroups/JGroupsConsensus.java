@@ -33,6 +33,9 @@ final class JGroupsConsensus implements Consensus {
     private static final Duration LEADER_SILENCE = Duration.ofSeconds(20);
     private static final int CHECK_LEADER_EVERY = 10;
 
+    /** More groups than that are looked at less often, so that an idle broker stays idle. */
+    private static final int GROUPS_A_ROUND = 2_500;
+
     private final ConsensusContext context;
     private final JGroupsSettings settings;
     private final MainChannel channel;
@@ -101,6 +104,9 @@ final class JGroupsConsensus implements Consensus {
 
     private void housekeep() {
         boolean checkLeader = ++rounds % CHECK_LEADER_EVERY == 0;
+        if (!checkLeader && rounds % (1 + groups.size() / GROUPS_A_ROUND) != 0) {
+            return;
+        }
         groups.values().forEach(g -> g.housekeep(checkLeader, LEADER_SILENCE));
     }
 
