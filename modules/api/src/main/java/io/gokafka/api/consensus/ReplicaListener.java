@@ -47,6 +47,14 @@ public interface ReplicaListener {
         return false;
     }
 
+    /**
+     * Whether those who propose wait for commits, and not just for the leader's log. If not, a leader may gather entries for some
+     * milliseconds before it sends them. Asked of a leader at each append.
+     */
+    default boolean waitsForCommits() {
+        return true;
+    }
+
     /** The replica has stopped for good, because going on might lose or show wrong data. */
     void onFailure(Throwable fault);
 }

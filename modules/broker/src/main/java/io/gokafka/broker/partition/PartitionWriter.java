@@ -93,7 +93,9 @@ public final class PartitionWriter {
         }
         boolean needsMore = acks == Acks.ALL && inSync.needsMoreThanCommit(topic.minInSync());
         if (acks == Acks.ALL) {
-            replica.waitForMoreThanMajority(needsMore);
+            replica.waits().ofAll(needsMore, now);
+        } else {
+            replica.waits().ofLeaderAtMost(now);
         }
         long appendTime = -1;
         if (topic.timestamps().logAppendTime()) {

@@ -46,7 +46,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     private final AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
     private final HighWatermark highWatermark = new HighWatermark();
     private volatile boolean begun;
-    private volatile boolean waitsForMore;
+    private final ProducerWaits waits = new ProducerWaits();
     private volatile @Nullable ReplicaGroup group;
     private volatile Role role = new Role.Follower(0, Optional.empty());
     private volatile long commitIndex;
@@ -285,12 +285,16 @@ public final class Replica implements ReplicaListener, AutoCloseable {
 
     @Override
     public boolean waitsForMoreThanMajority() {
-        return waitsForMore;
+        return waits.forMoreThanMajority();
     }
 
-    /** Notes whether producers wait for more replicas than a commit needs. */
-    void waitForMoreThanMajority(boolean waits) {
-        waitsForMore = waits;
+    @Override
+    public boolean waitsForCommits() {
+        return waits.forCommits();
+    }
+
+    ProducerWaits waits() {
+        return waits;
     }
 
     @Override

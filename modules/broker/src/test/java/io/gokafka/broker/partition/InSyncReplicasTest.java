@@ -63,6 +63,16 @@ final class InSyncReplicasTest {
     }
 
     @Test
+    void consensusIsToldWhetherAnyProducerWaitsForCommits() {
+        var _ = world.send(plain("a"), Acks.LEADER, PartitionWorld.LONG);
+        assertFalse(world.partition().replica().waitsForCommits());
+
+        var _ = world.send(plain("b"));
+        var _ = world.send(plain("c"), Acks.LEADER, PartitionWorld.LONG);
+        assertTrue(world.partition().replica().waitsForCommits(), "the producer of b may send again");
+    }
+
+    @Test
     void moreReplicasThanThereAreAreNotNeeded() {
         world.configure(Map.of("min.insync.replicas", "4"));
         CompletableFuture<Produce.Result> answer = world.send(plain("a"));

@@ -47,6 +47,7 @@ final class Progress {
     private long ackedSeq;
     private long commitSent;
     private long sentAt;
+    private long entriesSentAt;
     private long heardAt;
     private int backoff = 1;
 
@@ -56,6 +57,7 @@ final class Progress {
         this.next = next;
         this.heardAt = now;
         this.sentAt = now;
+        this.entriesSentAt = now;
     }
 
     BrokerId replica() {
@@ -155,6 +157,12 @@ final class Progress {
         inFlightBytes += bytes;
         next = last + 1;
         sentAt = now;
+        entriesSentAt = now;
+    }
+
+    /** When entries were last streamed to it, or it came into reach. */
+    long entriesSentAt() {
+        return entriesSentAt;
     }
 
     /** A message was sent that must be answered before the next. */

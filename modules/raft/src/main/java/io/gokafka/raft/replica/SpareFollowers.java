@@ -13,6 +13,8 @@ import java.util.List;
  * <p>A follower that stalls is overtaken at the next tick, and changes places with the spare one. Small batches are never held: their
  * producers wait for each answer, and gain by the faster of two followers.
  *
+ * <p>While no producer waits for a commit, the followers that are not spare get full batches at a {@link Pace}.
+ *
  * <p>For the group's thread.
  */
 final class SpareFollowers {
@@ -24,13 +26,16 @@ final class SpareFollowers {
     private final GroupContext context;
     private final Replicator replicator;
     private final Collection<Progress> followers;
+    private final Pace pace;
     private boolean isBulk;
+    private boolean isPaced;
 
     /** @param followers a live view */
     SpareFollowers(GroupContext context, Replicator replicator, Collection<Progress> followers) {
         this.context = context;
         this.replicator = replicator;
         this.followers = followers;
+        this.pace = new Pace(context);
     }
 
     /** Notes what the leader has appended last. */
@@ -39,21 +44,28 @@ final class SpareFollowers {
                         >= Math.min(FULL_BATCH, context.settings().window() / 32)
                 && !context.options().spec().promptCommits()
                 && !context.options().listener().waitsForMoreThanMajority();
+        isPaced = isBulk && !context.options().listener().waitsForCommits();
     }
 
-    /** Whether a follower's entries may wait; if so, the next tick is due to send them. */
+    /** Whether a follower's entries may wait; if so, the group is due to look again. */
     boolean holds(Progress follower) {
-        if (!isBulk || !counts(follower) || !isSpare(follower)) {
+        if (!isBulk || !counts(follower)) {
             return false;
         }
-        long unsent = replicator.cachedFrom(follower.next());
-        // Within the window, so that they stay in memory.
-        boolean holds =
-                unsent > 0 && unsent < Math.min(MOST_BYTES, context.settings().window() / 2);
+        if (!isSpare(follower)) {
+            return isPaced && mayGather(follower) && pace.holds(follower);
+        }
+        boolean holds = mayGather(follower);
         if (holds) {
             context.ticker().soon();
         }
         return holds;
+    }
+
+    private boolean mayGather(Progress follower) {
+        long unsent = replicator.cachedFrom(follower.next());
+        // Within the window, so that they stay in memory.
+        return unsent > 0 && unsent < Math.min(MOST_BYTES, context.settings().window() / 2);
     }
 
     /** Whether the leader and the followers ahead of this one are a majority. */

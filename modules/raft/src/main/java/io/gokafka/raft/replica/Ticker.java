@@ -31,6 +31,11 @@ final class Ticker {
         }
     }
 
+    /** Runs a task after a while. As after any task, a leader then sends what it can. */
+    void once(Duration delay, Runnable task) {
+        timers.after(delay, () -> mailbox.post(task));
+    }
+
     private void tick() {
         ticking = false;
         if (work.getAsBoolean()) {

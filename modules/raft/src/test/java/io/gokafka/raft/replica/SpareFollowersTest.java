@@ -107,6 +107,32 @@ class SpareFollowersTest {
     }
 
     @Test
+    void whileNobodyWaitsForCommitsTheFirstBatchGoesAtOnceAndTheNextTogether() {
+        bench.listener.waitForCommits(false);
+        propose(FULL, 4);
+        assertEquals(List.of("b1"), sent());
+
+        bench.pass(Duration.ofMillis(10));
+        assertEquals(List.of("b3"), sent());
+    }
+
+    @Test
+    void batchWhoseCommitIsWaitedForTakesThoseBeforeItAlong() {
+        bench.listener.waitForCommits(false);
+        propose(FULL, 2);
+        bench.listener.waitForCommits(true);
+        propose(FULL, 1);
+        assertEquals(List.of("b1", "b2"), sent());
+    }
+
+    @Test
+    void smallBatchesAreNeverPaced() {
+        bench.listener.waitForCommits(false);
+        propose("small", 2);
+        assertEquals(List.of("b1", "b1", "c1", "c1"), sent().stream().sorted().toList());
+    }
+
+    @Test
     void nothingIsHeldWhileTheBrokerWaitsForAllReplicas() {
         bench.listener.waitForMoreThanMajority();
 

@@ -16,6 +16,7 @@ public final class RecordingListener implements ReplicaListener {
     private final AtomicInteger inside = new AtomicInteger();
     private volatile boolean full;
     private volatile boolean waitsForMore;
+    private volatile boolean waitsForCommits = true;
     private volatile long commitIndex;
     private volatile long highWatermark;
 
@@ -59,6 +60,16 @@ public final class RecordingListener implements ReplicaListener {
     /** From now on the broker waits for more replicas than a commit needs. */
     public void waitForMoreThanMajority() {
         waitsForMore = true;
+    }
+
+    @Override
+    public boolean waitsForCommits() {
+        return waitsForCommits;
+    }
+
+    /** Says whether those who propose wait for commits from now on, as they do at first. */
+    public void waitForCommits(boolean waits) {
+        waitsForCommits = waits;
     }
 
     @Override
