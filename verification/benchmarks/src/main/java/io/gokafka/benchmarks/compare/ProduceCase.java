@@ -73,5 +73,6 @@ record ProduceCase(String acks, int recordBytes, int partitions, Batching batchi
         round.add(
                 "produce, CPU seconds of the brokers a million records: acks=" + what(),
                 cpu.toMillis() * 1e3 / records);
+        round.add("produce, p99 in ms: acks=" + what(), produced.p99());
     }
 }

@@ -14,6 +14,8 @@ import java.util.Map;
 
 /** What a comparison has found, as Markdown and as a picture. */
 final class Report {
+    private static final String PRODUCE_P99 = "produce, p99 in ms: ";
+
     /** The beginnings of the rows' names, and the titles of their tables. */
     private static final Map<String, String> PARTS = new LinkedHashMap<>();
 
@@ -22,6 +24,7 @@ final class Report {
         PARTS.put(
                 "produce, CPU seconds of the brokers a million records: ",
                 "Produce: CPU seconds of all brokers for a million records");
+        PARTS.put(PRODUCE_P99, "Produce: p99 from a send to its answer, ms");
         PARTS.put("consume, thousand records a second: ", "Consume: thousand records a second");
         PARTS.put(
                 "consume, CPU seconds of the brokers a million records: ",
@@ -74,6 +77,7 @@ final class Report {
 
     private List<Chart.Bar> bars(Figures.Ratio ratio) {
         return figures.rows().stream()
+                .filter(row -> !row.startsWith(PRODUCE_P99)) // mostly the time in the producer's full buffer
                 .filter(row -> !Double.isNaN(figures.ratio(row, ratio)))
                 .map(row -> new Chart.Bar(
                         shortened(row), isMoreBetter(row) ? figures.ratio(row, ratio) : 1 / figures.ratio(row, ratio)))
