@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -130,6 +131,26 @@ public final class BrokerNode {
             running.waitFor(1, TimeUnit.SECONDS);
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    /** What its threads do at the moment, virtual ones too; for the message of a test that has failed. */
+    public String threads() {
+        Process running = process;
+        if (running == null || !running.isAlive()) {
+            return "";
+        }
+        Path dump = directory.resolve(id + "-threads.txt").toAbsolutePath();
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        try {
+            new ProcessBuilder(jcmd, Long.toString(running.pid()), "Thread.dump_to_file", "-overwrite", dump.toString())
+                    .start()
+                    .onExit()
+                    .orTimeout(30, TimeUnit.SECONDS)
+                    .join();
+            return Files.readString(dump);
+        } catch (IOException | CompletionException e) {
+            return "its threads cannot be shown: " + e;
         }
     }
 

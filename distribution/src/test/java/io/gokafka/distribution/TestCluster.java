@@ -94,7 +94,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public void awaitReady(BrokerNode node) {
-        Await.until(() -> node.id() + " is ready:\n" + node.logText(), PATIENCE, () -> {
+        Await.until(() -> node.id() + " is ready:\n" + node.logText() + node.threads(), PATIENCE, () -> {
             if (!node.isRunning()) {
                 throw new IOException("the broker has ended");
             }

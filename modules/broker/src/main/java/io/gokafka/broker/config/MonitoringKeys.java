@@ -21,7 +21,7 @@ public final class MonitoringKeys {
     public enum RecordsShown {
         /** When {@code http-addr} is on loopback. */
         LOOPBACK,
-        /** To whoever reaches the port. */
+        /** To every client that reaches the port. */
         EVERYWHERE,
         /** To nobody, also not after a login. */
         NOWHERE

@@ -69,7 +69,7 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
         });
     }
 
-    /** The figures of everything, whoever may see it. */
+    /** The figures of everything, regardless of the user's rights. */
     Survey survey() throws InterruptedException {
         return backend.surveyor().fresh(FOR_SURVEY);
     }

@@ -75,7 +75,7 @@ public final class Surveyor implements AutoCloseable {
         return isDue && made.await(atMost.toNanos(), TimeUnit.NANOSECONDS) ? latest : last;
     }
 
-    /** Something was changed that whoever looks next expects to see. */
+    /** Something was changed, and the next survey has to show it. */
     public void outdated() {
         isOutdated = true;
     }

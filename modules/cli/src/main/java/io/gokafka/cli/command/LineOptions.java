@@ -116,7 +116,7 @@ final class LineOptions {
             int left = file == null || !Files.isRegularFile(file) ? 0 : in.available(); // tells no more than 2 GiB
             return file == null || left == 0 || left == Integer.MAX_VALUE ? 0 : 1 - (double) left / Files.size(file);
         } catch (IOException _) {
-            return 0;
+            return 0; // only the estimate is lost
         }
     }
 
