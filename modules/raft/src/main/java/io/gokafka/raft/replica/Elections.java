@@ -225,15 +225,30 @@ final class Elections {
             // A voter that misses the first election cannot vote for a long time afterwards, so a new group waits for
             // all of its voters.
             if (overdue) {
-                giveUp();
+                giveUpUnlessOpening(probe);
             }
         } else if (next.isPresent() && (probe.complete() || overdue)) {
             begin(next.get(), Math.max(context.termState().term(), highestTerm) + 1, Optional.empty());
         } else if (next.filter(k -> k == Kind.VOTE).isPresent()) {
             context.after(GRACE, () -> conclude(probe, true));
         } else if (probe.complete() || overdue) {
+            giveUpUnlessOpening(probe);
+        }
+    }
+
+    /** A silent voter of a new group has most likely not opened it yet. It says when it has, and is asked again then. */
+    private void giveUpUnlessOpening(ElectionRound probe) {
+        boolean allWereAsked =
+                probe.asked().size() == context.logState().voters().size() - 1;
+        if (mayBeOpening() && allWereAsked && !probe.complete()) {
+            context.after(Duration.ofNanos(openedAt + FIRST_VOTE_NANOS - context.now()), () -> conclude(probe, true));
+        } else {
             giveUp();
         }
+    }
+
+    private boolean mayBeOpening() {
+        return context.termState().term() == 0 && isYoung();
     }
 
     private boolean allVotersAnswered(ElectionRound probe) {
@@ -319,7 +334,7 @@ final class Elections {
         if (context.mayElect()
                 && Quorum.isMajority(
                         context.logState().voters(), context.peers().reachableVoters()::contains)) {
-            if (round == null && backoff.left(context.now()) == 0) {
+            if (round == null && backoff.left(context.now()) == 0 && !awaitsFirstVoter()) {
                 organize();
             }
             retryLater();
@@ -327,6 +342,11 @@ final class Elections {
             askEveryone();
             retryLater();
         }
+    }
+
+    /** A new group waits for all of its voters anyway, and the first of them organises the election once it is there. */
+    private boolean awaitsFirstVoter() {
+        return mayBeOpening() && context.peers().reachableVoters().indexOf(context.self()) > 0;
     }
 
     /** Asks a replica that is said to lead for the log. */

@@ -33,7 +33,7 @@ final class MessageHandler {
                 group.uncleanElection().onVoteResponse(from, m);
             }
             case RaftMessage.Elected m -> group.elections().onElected(from, m);
-            case RaftMessage.LeaderQuery m -> asked(from);
+            case RaftMessage.LeaderQuery m -> asked(from, m);
             case RaftMessage.LeaderHint m -> m.leader().ifPresent(group.elections()::askLeader);
             case RaftMessage.Resign m -> resigned(from, m);
         }
@@ -100,7 +100,7 @@ final class MessageHandler {
         }
     }
 
-    private void asked(BrokerId from) {
+    private void asked(BrokerId from, RaftMessage.LeaderQuery query) {
         group.elections().opened(from);
         if (context.termState().leader().filter(from::equals).isPresent()) {
             group.leaderGone(from); // a leader would not ask
@@ -110,8 +110,10 @@ final class MessageHandler {
             context.peers().include(from);
             leading.asked(from);
         } else {
-            context.transport()
-                    .send(from, new RaftMessage.Resign(context.termState().term(), false));
+            if (query.term() > 0) { // who is in no term yet takes nobody for its leader
+                context.transport()
+                        .send(from, new RaftMessage.Resign(context.termState().term(), false));
+            }
             group.liveLeader()
                     .ifPresent(l -> context.transport()
                             .send(

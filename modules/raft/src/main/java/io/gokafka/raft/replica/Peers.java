@@ -60,9 +60,9 @@ final class Peers {
 
     /** The voters that can be reached, in the order of preference; this replica, if it is one, can. */
     List<BrokerId> reachableVoters() {
-        return logState.voters().stream()
-                .filter(b -> b.equals(self) || incarnations.containsKey(b))
-                .toList();
+        List<BrokerId> reachable = new ArrayList<>(logState.voters()); // no stream: each step of an election asks
+        reachable.removeIf(b -> !b.equals(self) && !incarnations.containsKey(b));
+        return reachable;
     }
 
     /** Someone leads now, or no one. */

@@ -85,6 +85,41 @@ class VotingTest {
     }
 
     @Test
+    void aNewGroupLeavesTheElectionToItsFirstVoterForTwoSeconds() {
+        Bench bench = new Bench(Map.of(), B, ME, C).open().peers(B, C).run();
+
+        bench.pass(Duration.ofMillis(1900));
+        assertEquals(List.of(), bench.take(RaftMessage.VoteRequest.class));
+
+        bench.pass(Duration.ofMillis(500));
+        assertFalse(bench.take(RaftMessage.VoteRequest.class).isEmpty(), "the first voter may never open the group");
+    }
+
+    @Test
+    void aSilentVoterOfANewGroupIsAskedAgainWhenItHasOpenedIt() {
+        Bench bench = new Bench(Map.of(), ME, B, C).open().peers(B, C).run();
+        bench.pass(Duration.ofMillis(1500));
+        assertEquals(2, bench.take(RaftMessage.VoteRequest.class).size(), "each is asked once");
+
+        bench.arrives(B, new RaftMessage.LeaderQuery(0)).run();
+        assertEquals(1, bench.take(RaftMessage.VoteRequest.class).size());
+
+        bench.pass(Duration.ofMillis(700));
+        assertEquals(2, bench.take(RaftMessage.VoteRequest.class).size(), "after two seconds it begins anew");
+    }
+
+    @Test
+    void onlyWhoMayTakeThisReplicaForTheLeaderIsToldThatItIsNone() {
+        Bench bench = Bench.voter().log(1).open().peers(B, C).run();
+
+        bench.arrives(B, new RaftMessage.LeaderQuery(0)).run();
+        assertEquals(List.of(), bench.take(RaftMessage.Resign.class));
+
+        bench.arrives(B, new RaftMessage.LeaderQuery(1)).run();
+        assertEquals(List.of(new RaftMessage.Resign(1, false)), bench.take(RaftMessage.Resign.class));
+    }
+
+    @Test
     void theReportedLogIsDurable() {
         Bench bench = Bench.voter().log(1).open().peers(B, C).run();
         bench.store.append(2, List.of(Batches.of(1, "not synced")));
