@@ -67,7 +67,7 @@ record AtomicFile(Path directory, String name, int magic, BulkSync syncs) {
      * or not at all. When this does not return, the new content may be read though it is not on disk: see {@link #writeAgain}.
      */
     void overwrite(ByteBuffer content) throws IOException {
-        byte[] frame = Checksummed.frame(magic, content);
+        byte[] frame = bytesOf(content);
         if (frame.length <= SECTOR && DiskFiles.sizeOf(path()) == frame.length) {
             DiskFiles.overwriteSynced(path(), frame);
         } else {
@@ -94,7 +94,7 @@ record AtomicFile(Path directory, String name, int magic, BulkSync syncs) {
         if (!DiskFiles.isAbsent(temporary)) {
             Files.delete(temporary);
         }
-        syncs.createSynced(temporary, Checksummed.frame(magic, content));
+        syncs.createSynced(temporary, bytesOf(content));
         Files.move(temporary, path(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         syncs.syncDirectory(directory);
     }

@@ -3,12 +3,12 @@ package io.gokafka.storage.file;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the small files of many logs durable together. A new log and its first vote take five syncs of their own. While many logs are
- * created at once, one sync of the whole file system serves all that wait. Otherwise each syncs its own files.
+ * created in a {@link Rush}, one sync of the whole file system serves all that wait. Otherwise each syncs its own files.
  *
  * <p>The kernel tells one sync alone of a failed write, and does not say whose it was. So after a failure this is never used again, and
  * those who waited write and sync their own files once more.
@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class BulkSync implements AutoCloseable {
     /** For files that are always synced on their own. */
-    static final BulkSync NEVER = new BulkSync(Integer.MAX_VALUE, FileSystemSync.NONE);
+    static final BulkSync NEVER = new BulkSync(_ -> false, FileSystemSync.NONE);
 
     private static final System.Logger LOG = System.getLogger(BulkSync.class.getName());
 
-    private final int fewest;
+    private final IntPredicate isRush;
     private final FileSystemSync fileSystem;
-    private final AtomicInteger running = new AtomicInteger();
     private volatile boolean hasFailed;
+    private volatile boolean isClosed;
 
     /** The sync that has not begun yet, and whether it succeeds. */
     private @Nullable CompletableFuture<Boolean> next;
 
-    /** @param fewest how many changes have to run at once */
-    BulkSync(int fewest, FileSystemSync fileSystem) {
-        this.fewest = fewest;
+    /** @param isRush is told how many changes begin, and says whether they are to share a sync */
+    BulkSync(IntPredicate isRush, FileSystemSync fileSystem) {
+        this.isRush = isRush;
         this.fileSystem = fileSystem;
     }
 
@@ -52,18 +52,18 @@ final class BulkSync implements AutoCloseable {
      * @param alone makes it with syncs of its own, whether or not {@code unsynced} has run
      */
     void durably(UnsyncedLogs.Change unsynced, UnsyncedLogs.Change alone) throws IOException {
-        boolean isShared = running.incrementAndGet() >= fewest;
-        try {
-            if (isShared && !hasFailed && fileSystem.isQuick()) {
-                unsynced.run();
-                if (nextSync().join()) { // an interrupt does not end it, and is put back
-                    return;
-                }
+        durably(1, unsynced, alone);
+    }
+
+    /** The same for a change of so many logs. */
+    void durably(int logs, UnsyncedLogs.Change unsynced, UnsyncedLogs.Change alone) throws IOException {
+        if (isRush.test(logs) && !hasFailed && !isClosed && fileSystem.isQuick()) {
+            unsynced.run();
+            if (nextSync().join()) { // an interrupt does not end it, and is put back
+                return;
             }
-            alone.run();
-        } finally {
-            running.decrementAndGet();
         }
+        alone.run();
     }
 
     private synchronized CompletableFuture<Boolean> nextSync() {
@@ -101,7 +101,7 @@ final class BulkSync implements AutoCloseable {
     /** For when no change runs any more. */
     @Override
     public void close() {
-        hasFailed = true;
+        isClosed = true;
         fileSystem.close();
     }
 }

@@ -34,6 +34,11 @@ final class FilePartitionLog implements PartitionLog {
         return new FilePartitionLog(context, LogRecovery.open(context));
     }
 
+    /** One that was created just now, with this manifest. */
+    static FilePartitionLog openNew(LogContext context, Manifest manifest) {
+        return new FilePartitionLog(context, LogRecovery.openNew(context, manifest));
+    }
+
     @Override
     public LogBounds bounds() {
         return state.view().bounds();

@@ -43,21 +43,21 @@ final class FileStorage implements Storage {
         return stores.open(id, onClose -> {
             try {
                 if (shared.journal().files().owe(id)) {
-                    JournalReplay.run(directories, shared.files(), id::equals);
+                    JournalReplay.run(directories, shared, id::equals);
                 }
                 shared.journal().files().forget(id);
-                if (!directories.exists(id)) {
-                    directories.create(id, shared.bulk());
-                }
-                return open(new LogContext(id, directories.of(id), config, shared), onClose);
+                LogContext context = new LogContext(id, directories.of(id), config, shared);
+                FilePartitionLog log = directories.exists(id)
+                        ? FilePartitionLog.open(context)
+                        : FilePartitionLog.openNew(context, directories.create(id, shared.bulk()));
+                return storeOf(context, log, onClose);
             } catch (IOException e) {
                 throw new StorageException("cannot open log " + id, e);
             }
         });
     }
 
-    private static ReplicaStore open(LogContext context, Runnable onClose) {
-        FilePartitionLog log = FilePartitionLog.open(context);
+    private static ReplicaStore storeOf(LogContext context, FilePartitionLog log, Runnable onClose) {
         return new SimpleReplicaStore(
                 log,
                 new FileVoteStore(

@@ -59,9 +59,10 @@ public final class FileStorageProvider implements StorageProvider {
             throw new StorageException("cannot clean up the storage directory " + context.directory(), e);
         }
         try {
-            JournalReplay.run(directories, shared.files(), _ -> true);
+            JournalReplay.run(directories, shared, _ -> true);
             JournalFiles.delete(context.directory());
         } catch (IOException e) {
+            shared.bulk().close();
             throw new StorageException(
                     "cannot write what the journal in " + context.directory() + " has back to the logs: "
                             + e.getMessage(),

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
  * power may have left it nowhere else. Whatever became of a log since, its segment gets the bytes that it had, or is not there any more.
  *
  * <p>Pieces are gathered by log first. In the journal's order, more logs than open files would cost a sync for each piece.
+ * Many logs share one {@link BulkSync}.
  *
  * <p>A log whose manifest is damaged or whose segment is missing is passed over: its opening will tell.
  *
@@ -31,14 +33,19 @@ final class JournalReplay {
 
     private record Piece(long serial, long position, byte[] bytes) {}
 
+    /** Up to which position a segment was written. */
+    private record Written(Segment segment, long end) {}
+
     private final LogDirectories directories;
     private final FilePool files;
+    private final BulkSync syncs;
     private final Map<LogId, List<Piece>> gathered = new HashMap<>();
     private long gatheredBytes;
 
-    private JournalReplay(LogDirectories directories, FilePool files) {
+    private JournalReplay(LogDirectories directories, LogContext.Shared shared) {
         this.directories = directories;
-        this.files = files;
+        this.files = shared.files();
+        this.syncs = shared.bulk();
     }
 
     /**
@@ -47,8 +54,8 @@ final class JournalReplay {
      * @param wanted which logs
      * @throws IOException when a segment cannot be written: then the journal has to stay as it is
      */
-    static void run(LogDirectories directories, FilePool files, Predicate<LogId> wanted) throws IOException {
-        JournalReplay replay = new JournalReplay(directories, files);
+    static void run(LogDirectories directories, LogContext.Shared shared, Predicate<LogId> wanted) throws IOException {
+        JournalReplay replay = new JournalReplay(directories, shared);
         new JournalReader().read(directories.root(), (log, serial, position, bytes) -> {
             if (wanted.test(log)) {
                 replay.gather(log, serial, position, bytes);
@@ -68,23 +75,41 @@ final class JournalReplay {
     }
 
     private void writeGathered() throws IOException {
-        ParallelSyncs.forEach(gathered.entrySet(), log -> write(log.getKey(), log.getValue()));
+        if (gathered.isEmpty()) {
+            return;
+        }
+        Map<LogId, Written> written = new ConcurrentHashMap<>();
+        syncs.durably(gathered.size(), () -> writeAll(written, false), () -> writeAll(written, true));
+        ParallelSyncs.forEach(written.entrySet(), log -> markSynced(log.getKey(), log.getValue()));
         gathered.clear();
         gatheredBytes = 0;
     }
 
-    private void write(LogId log, List<Piece> pieces) throws IOException {
+    private void writeAll(Map<LogId, Written> written, boolean syncsEach) throws IOException {
+        ParallelSyncs.forEach(
+                gathered.entrySet(),
+                log -> write(log.getKey(), log.getValue(), syncsEach).ifPresent(end -> written.put(log.getKey(), end)));
+    }
+
+    private Optional<Written> write(LogId log, List<Piece> pieces, boolean syncsEach) throws IOException {
         Optional<Segment> last = lastSegment(log);
-        if (last.isPresent()) {
-            try {
-                write(directories.of(log), last.get(), pieces);
-            } finally {
-                last.get().close();
+        if (last.isEmpty()) {
+            return Optional.empty();
+        }
+        Segment segment = last.get();
+        try {
+            long end = write(segment, pieces);
+            if (end > 0 && syncsEach) {
+                segment.sync();
             }
+            return end > 0 ? Optional.of(new Written(segment, end)) : Optional.empty();
+        } finally {
+            segment.close();
         }
     }
 
-    private void write(Path directory, Segment segment, List<Piece> pieces) throws IOException {
+    /** Returns where the last piece of the segment ends; 0 when none is of it. */
+    private static long write(Segment segment, List<Piece> pieces) throws IOException {
         long end = 0;
         for (Piece piece : pieces) {
             if (piece.serial() == segment.serial()) {
@@ -92,12 +117,14 @@ final class JournalReplay {
                 end = piece.position() + piece.bytes().length;
             }
         }
-        if (end > 0) {
-            segment.sync();
-            SyncedMark mark = new SyncedMark(directory, files);
-            mark.synced(segment, Math.max(end, SyncedMark.read(directory, segment)));
-            mark.close();
-        }
+        return end;
+    }
+
+    private void markSynced(LogId log, Written written) throws IOException {
+        Path directory = directories.of(log);
+        SyncedMark mark = new SyncedMark(directory, files);
+        mark.synced(written.segment(), Math.max(written.end(), SyncedMark.read(directory, written.segment())));
+        mark.close();
     }
 
     private Optional<Segment> lastSegment(LogId log) {

@@ -99,7 +99,7 @@ final class LinuxSync implements FileSystemSync {
         if (!wasTried) {
             wasTried = true;
             if (LOCAL.contains(Files.getFileStore(root).type())) {
-                directory = NativeDirectory.open(root);
+                directory = new NativeDirectory(root);
             }
         }
         return directory != null;

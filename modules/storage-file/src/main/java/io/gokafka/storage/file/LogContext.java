@@ -39,7 +39,7 @@ record LogContext(LogId id, Path directory, LogConfig config, Shared shared) {
                     new IndexCache(settings.indexInterval()),
                     buffers,
                     new Journal(directory, settings.journal(), buffers, journal),
-                    bulk.in(directory),
+                    bulk.in(directory, clock),
                     unsynced,
                     clock);
         }

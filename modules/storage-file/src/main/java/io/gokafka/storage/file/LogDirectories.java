@@ -87,12 +87,14 @@ final class LogDirectories {
     }
 
     /** Makes an empty log, durably. */
-    void create(LogId id, BulkSync syncs) throws IOException {
+    Manifest create(LogId id, BulkSync syncs) throws IOException {
         Path unfinished = root.resolve(id + UNFINISHED);
         DiskFiles.deleteTree(unfinished);
         DiskFiles.createDirectory(unfinished);
-        LogRecovery.create(unfinished, ThreadLocalRandom.current().nextLong(1, FIRST_SERIALS), syncs);
+        Manifest manifest =
+                LogRecovery.create(unfinished, ThreadLocalRandom.current().nextLong(1, FIRST_SERIALS), syncs);
         rename(unfinished, of(id));
+        return manifest;
     }
 
     /** Removes a log, durably, if there is one, and what was set aside of it. */

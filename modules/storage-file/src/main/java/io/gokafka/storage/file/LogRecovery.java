@@ -48,10 +48,20 @@ final class LogRecovery {
      *
      * @param serial of its first segment
      */
-    static void create(Path directory, long serial, BulkSync syncs) throws IOException {
+    static Manifest create(Path directory, long serial, BulkSync syncs) throws IOException {
         SegmentInfo first = SegmentInfo.empty(serial, 1, 0);
         DiskFiles.createFile(directory.resolve(first.fileName()));
-        Manifest.empty(1, 0, 0, first).create(directory, syncs);
+        Manifest manifest = Manifest.empty(1, 0, 0, first);
+        manifest.create(directory, syncs);
+        return manifest;
+    }
+
+    /** Opens a log that was {@linkplain #create created} just now: nothing has to be read. */
+    static LogState openNew(LogContext context, Manifest manifest) {
+        LateState state = new LateState();
+        LogRecovery recovery = new LogRecovery(context, manifest, state);
+        recovery.active.setLiveIndex(context.newIndex(recovery.active.start()));
+        return state.set(new LogState(context, recovery.view(0, 0, 0, manifest.terms()), false));
     }
 
     /**

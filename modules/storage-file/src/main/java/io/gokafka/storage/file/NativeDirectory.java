@@ -22,7 +22,8 @@ final class NativeDirectory {
     private final MethodHandle fsync;
     private final MethodHandle close;
 
-    private NativeDirectory(Path path) throws IOException {
+    /** @throws IOException when it cannot be opened, or the C library lacks a function */
+    NativeDirectory(Path path) throws IOException {
         this.path = path;
         FunctionDescriptor ofDescriptor = FunctionDescriptor.of(JAVA_INT, JAVA_INT);
         syncfs = function("syncfs", ofDescriptor);
@@ -34,11 +35,6 @@ final class NativeDirectory {
             MemorySegment name = arena.allocateFrom(path.toAbsolutePath().toString());
             descriptor = checked("open", () -> (int) open.invokeExact(name, READ_ONLY));
         }
-    }
-
-    /** @throws IOException when it cannot be opened, or the C library lacks a function */
-    static NativeDirectory open(Path path) throws IOException {
-        return new NativeDirectory(path);
     }
 
     @SuppressWarnings("restricted") // the signatures are those of the manual pages

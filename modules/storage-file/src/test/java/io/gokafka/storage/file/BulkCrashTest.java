@@ -1,6 +1,9 @@
 package io.gokafka.storage.file;
 
+import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.storage.Storage;
+import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.tck.storage.PowerLossContract;
 import java.io.IOException;
@@ -8,25 +11,62 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 
-/** As {@link CrashTest}, with each new log and each first vote made durable by a sync of the whole file system. */
+/**
+ * As {@link JournalCrashTest}, with each new log, each first vote and each replay of the journal made durable by a sync of the whole file
+ * system.
+ */
 class BulkCrashTest extends PowerLossContract {
+    private volatile boolean isStarting;
+
     @Override
     protected StorageProvider provider() {
-        return new FileStorageProvider(JournalUse.WHEN_SHARED, new BulkUse(1, SmallFiles::new));
+        StorageProvider files = new FileStorageProvider(JournalUse.ALWAYS, new BulkUse(1, EachFile::new));
+        return new StorageProvider() {
+            @Override
+            public String name() {
+                return files.name();
+            }
+
+            @Override
+            public List<ConfigKey<?>> settings() {
+                return files.settings();
+            }
+
+            @Override
+            public Storage open(StorageContext context) {
+                isStarting = true;
+                try {
+                    return files.open(context);
+                } finally {
+                    isStarting = false;
+                }
+            }
+        };
     }
 
     @Override
     protected Settings settings() {
-        return new Settings(Map.of(FileSettings.JOURNAL.name(), "0"));
+        return new Settings(Map.of(FileSettings.JOURNAL.name(), "24KiB"));
     }
 
+    /** Without {@code @Test}, so left out: a compaction takes no such sync. */
+    @Override
+    public void noStepOfACompactionIsOneToBeKilledAt() {}
+
     /**
-     * Stands for {@code syncfs}, which a faulty disk lacks. It syncs names, votes and manifests only: the faulty disk tells a failed sync
+     * Stands for {@code syncfs}, which a faulty disk lacks. It syncs segments only while no log is open: the faulty disk tells a failed sync
      * once, and Linux would tell a segment's own sync as well.
      */
-    private record SmallFiles(Path root) implements FileSystemSync {
+    private final class EachFile implements FileSystemSync {
+        private final Path root;
+
+        EachFile(Path root) {
+            this.root = root;
+        }
+
         @Override
         public boolean isQuick() {
             return true;
@@ -37,13 +77,13 @@ class BulkCrashTest extends PowerLossContract {
             sync(root);
         }
 
-        private static void sync(Path path) throws IOException {
+        private void sync(Path path) throws IOException {
             if (Files.isDirectory(path)) {
                 DiskFiles.syncDirectory(path);
                 for (Path inside : DiskFiles.list(path)) {
                     sync(inside);
                 }
-            } else if (path.getFileName().toString().matches("(vote|manifest).*")) {
+            } else if (path.getFileName().toString().matches(isStarting ? ".*\\.log" : "(vote|manifest).*")) {
                 try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
                     file.force(true);
                 }

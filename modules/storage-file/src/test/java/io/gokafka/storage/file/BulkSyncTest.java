@@ -70,14 +70,14 @@ class BulkSyncTest {
 
     @Test
     void allWhoWaitShareOneSync() throws InterruptedException {
-        BulkSync syncs = new BulkSync(1, fileSystem);
+        BulkSync syncs = new BulkSync(_ -> true, fileSystem);
         runNextSync(change(syncs, "a"), change(syncs, "b"), change(syncs, "c"));
         assertEquals(List.of("a", "b", "c", "sync"), events);
     }
 
     @Test
     void whoWritesDuringASyncWaitsForTheNext() throws InterruptedException {
-        BulkSync syncs = new BulkSync(1, fileSystem);
+        BulkSync syncs = new BulkSync(_ -> true, fileSystem);
         List<Thread> late = new CopyOnWriteArrayList<>();
         duringSync = () -> late.add(change(syncs, "b"));
         runNextSync(change(syncs, "a"));
@@ -91,7 +91,7 @@ class BulkSyncTest {
     /** The failed sync may have been told of what b wrote, and the next would succeed. */
     @Test
     void afterAFailureAllWriteAgainOnTheirOwn() throws InterruptedException {
-        BulkSync syncs = new BulkSync(1, fileSystem);
+        BulkSync syncs = new BulkSync(_ -> true, fileSystem);
         List<Thread> late = new CopyOnWriteArrayList<>();
         duringSync = () -> late.add(change(syncs, "b"));
         fails = true;
@@ -106,9 +106,9 @@ class BulkSyncTest {
 
     @Test
     void fewSyncAloneAndSoDoAllWhileMuchElseIsToBeWritten() throws InterruptedException {
-        change(new BulkSync(2, fileSystem), "a").join();
+        change(new BulkSync(_ -> false, fileSystem), "a").join();
         isQuick = false;
-        change(new BulkSync(1, fileSystem), "b").join();
+        change(new BulkSync(_ -> true, fileSystem), "b").join();
         assertEquals(List.of("a alone", "b alone"), events);
     }
 
@@ -131,12 +131,12 @@ class BulkSyncTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void theSystemsAnswersArrive(@TempDir Path folder) throws IOException {
-        NativeDirectory directory = NativeDirectory.open(folder);
+        NativeDirectory directory = new NativeDirectory(folder);
         try {
             directory.syncFileSystem();
         } finally {
             directory.close();
         }
-        assertThrows(IOException.class, () -> NativeDirectory.open(folder.resolve("missing")));
+        assertThrows(IOException.class, () -> new NativeDirectory(folder.resolve("missing")));
     }
 }
