@@ -56,6 +56,7 @@ public final class BrokerProcess {
         if (isJson) {
             BrokerLog.writeJson();
         }
+        IdleCollections.start();
         dataDirectory(config).ifPresent(data -> {
             NewBroker.check(config, source, data);
             LOG.log(System.Logger.Level.INFO, "configuration: {0}; data: {1}", source, data);

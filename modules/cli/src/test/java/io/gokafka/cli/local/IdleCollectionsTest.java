@@ -1,0 +1,15 @@
+package io.gokafka.cli.local;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+/** How often an idle broker collects its garbage. */
+class IdleCollectionsTest {
+    @Test
+    void onlyALargeHeapIsCollectedLessOften() {
+        assertEquals(20_000, IdleCollections.intervalFor(0));
+        assertEquals(20_000, IdleCollections.intervalFor(100 << 20));
+        assertEquals(80_000, IdleCollections.intervalFor(280 << 20));
+    }
+}
