@@ -100,7 +100,7 @@ class BulkSyncTest {
         duringSync = () -> {};
         fails = false;
         runNextSync(late.getFirst());
-        change(syncs, "c").join();
+        assertFalse(change(syncs, "c").isAlive(), "c waits for no sync");
         assertEquals(List.of("a", "b", "sync", "a alone", "b alone", "c alone"), events);
     }
 
