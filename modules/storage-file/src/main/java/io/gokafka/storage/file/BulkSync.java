@@ -29,6 +29,12 @@ final class BulkSync implements AutoCloseable {
     /** The sync that has not begun yet, and whether it succeeds. */
     private @Nullable CompletableFuture<Boolean> next;
 
+    /** How many wait for {@link #next}. */
+    private int waiting;
+
+    /** How many the last sync was for. */
+    private volatile int served;
+
     /** @param isRush is told how many changes begin, and says whether they are to share a sync */
     BulkSync(IntPredicate isRush, FileSystemSync fileSystem) {
         this.isRush = isRush;
@@ -68,6 +74,7 @@ final class BulkSync implements AutoCloseable {
 
     private synchronized CompletableFuture<Boolean> nextSync() {
         CompletableFuture<Boolean> sync = next;
+        waiting++;
         if (sync == null) {
             CompletableFuture<Boolean> first = new CompletableFuture<>();
             next = first;
@@ -78,7 +85,10 @@ final class BulkSync implements AutoCloseable {
     }
 
     private void run(CompletableFuture<Boolean> sync) {
+        fileSystem.awaitTurn(served);
         synchronized (this) {
+            served = waiting;
+            waiting = 0;
             next = null; // what is written from now on may miss it
         }
         boolean isDurable = false;

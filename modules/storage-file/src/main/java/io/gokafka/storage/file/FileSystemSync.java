@@ -27,6 +27,13 @@ interface FileSystemSync extends AutoCloseable {
     }
 
     /**
+     * Waits, on the executor's thread, until the next sync is due.
+     *
+     * @param served how many changes the last one was for
+     */
+    default void awaitTurn(int served) {}
+
+    /**
      * Makes durable all that was written before the call.
      *
      * @throws IOException when a write has failed since the last call, perhaps one of another program

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,9 @@ final class LinuxSync implements FileSystemSync {
 
     private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private static final long GAP_NANOS_A_CHANGE = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long LONGEST_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final Path root;
 
     /** A native call that waits must not take the carrier of a virtual thread. */
@@ -47,6 +51,9 @@ final class LinuxSync implements FileSystemSync {
     private boolean wasTried;
     private boolean isQuick;
     private long lookedAt = System.nanoTime() - LOOK_AGAIN_NANOS;
+
+    /** When the last sync began. */
+    private volatile long begunAt = System.nanoTime() - LONGEST_GAP_NANOS;
 
     private LinuxSync(Path root) {
         this.root = root;
@@ -72,6 +79,7 @@ final class LinuxSync implements FileSystemSync {
     /** Whether the lines of {@code /proc/meminfo} tell of little that is still to be written. */
     static boolean hasLittleToWrite(List<String> memory) {
         List<Long> amounts = memory.stream()
+                .filter(line -> line.startsWith("Dirty") || line.startsWith("Writeback"))
                 .map(UNWRITTEN::matcher)
                 .filter(Matcher::matches)
                 .map(found -> Long.parseLong(found.group(1)))
@@ -110,8 +118,25 @@ final class LinuxSync implements FileSystemSync {
         return thread;
     }
 
+    /**
+     * How long after the start of a sync the next may start. Each sync writes the same folders and tables again, so many changes are better
+     * served by a few. They then go on together, and share their messages too. A change that comes alone does not wait.
+     */
+    static long gapNanos(int served) {
+        return Math.clamp((served - 1) * GAP_NANOS_A_CHANGE, 0, LONGEST_GAP_NANOS);
+    }
+
+    @Override
+    public void awaitTurn(int served) {
+        long due = begunAt + gapNanos(served);
+        while (due - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(due - System.nanoTime());
+        }
+    }
+
     @Override
     public void sync() throws IOException {
+        begunAt = System.nanoTime();
         opened().orElseThrow(() -> new IOException(root + " is not open")).syncFileSystem();
     }
 

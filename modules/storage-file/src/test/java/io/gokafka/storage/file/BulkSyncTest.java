@@ -14,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,7 @@ class BulkSyncTest {
     private final BlockingQueue<Runnable> due = new LinkedBlockingQueue<>();
     private volatile boolean isQuick = true;
     private volatile Runnable duringSync = () -> {};
+    private volatile IntConsumer beforeSync = _ -> {};
     private volatile boolean fails;
 
     private final FileSystemSync fileSystem = new FileSystemSync() {
@@ -36,6 +38,11 @@ class BulkSyncTest {
         @Override
         public Executor executor() {
             return due::add;
+        }
+
+        @Override
+        public void awaitTurn(int served) {
+            beforeSync.accept(served);
         }
 
         @Override
@@ -73,6 +80,27 @@ class BulkSyncTest {
         BulkSync syncs = new BulkSync(_ -> true, fileSystem);
         runNextSync(change(syncs, "a"), change(syncs, "b"), change(syncs, "c"));
         assertEquals(List.of("a", "b", "c", "sync"), events);
+    }
+
+    @Test
+    void whoComesWhileASyncAwaitsItsTurnIsServedByIt() throws InterruptedException {
+        BulkSync syncs = new BulkSync(_ -> true, fileSystem);
+        List<Thread> late = new CopyOnWriteArrayList<>();
+        beforeSync = _ -> late.add(change(syncs, "b"));
+        runNextSync(change(syncs, "a"));
+        assertTrue(due.isEmpty());
+        late.getFirst().join();
+        beforeSync = served -> events.add(served + " were served");
+        runNextSync(change(syncs, "c"));
+        assertEquals(List.of("a", "b", "sync", "c", "2 were served", "sync"), events);
+    }
+
+    @Test
+    void theMoreWereServedTheLaterTheNextSyncBegins() {
+        assertEquals(0, LinuxSync.gapNanos(0));
+        assertEquals(0, LinuxSync.gapNanos(1), "one log after the other is not held up");
+        assertEquals(6_000_000, LinuxSync.gapNanos(4));
+        assertEquals(50_000_000, LinuxSync.gapNanos(10_000));
     }
 
     @Test
