@@ -132,7 +132,7 @@ final class JGroupsConsensus implements Consensus {
         @Override
         public void after(Duration delay, Runnable task) {
             if (!closed) {
-                var _ = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+                var _ = timer.schedule(task, TimerSlack.delay(nanos(), delay.toNanos()), TimeUnit.NANOSECONDS);
             }
         }
     }

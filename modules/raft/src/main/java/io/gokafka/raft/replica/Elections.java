@@ -36,16 +36,21 @@ final class Elections {
     private final RoleChanges roles;
     private final long openedAt;
     private final ElectionBackoff backoff;
-    private @Nullable ElectionRound round;
+    private final Alarm nextTry;
+    private final Alarm nextAskAround;
+
+    /** Volatile for the timer's thread, which does not wake the group for a round that is over. */
+    private volatile @Nullable ElectionRound round;
+
     private long highestTerm;
-    private boolean retryArmed;
-    private boolean aroundArmed;
     /** The term in which another organiser may name this replica; kept in no store: once a term, and in the life that voted. */
     private long mayBeNamedIn;
 
     Elections(GroupContext context, RoleChanges roles) {
         this.context = context;
         this.roles = roles;
+        this.nextTry = new Alarm(context);
+        this.nextAskAround = new Alarm(context);
         this.openedAt = context.now();
         this.backoff = new ElectionBackoff(context.settings().voteTimeout().multipliedBy(2));
     }
@@ -70,6 +75,8 @@ final class Elections {
     void cancel() {
         round = null;
         backoff.end();
+        nextTry.cancel();
+        nextAskAround.cancel();
     }
 
     private void begin(Kind kind, long term, Optional<BrokerId> wished) {
@@ -95,7 +102,16 @@ final class Elections {
                 .filter(voter -> !asking.responses().containsKey(voter))
                 .forEach(voter ->
                         context.transport().send(voter, new RaftMessage.VoteRequest(asking.term(), asking.kind())));
-        context.after(context.settings().voteTimeout(), () -> conclude(asking, true));
+        concludeAfter(context.settings().voteTimeout(), asking);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // whether it is still the round
+    private void concludeAfter(Duration delay, ElectionRound ending) {
+        context.options().timers().after(delay, () -> {
+            if (round == ending) {
+                context.mailbox().post(() -> conclude(ending, true));
+            }
+        });
     }
 
     /** A replica that opened the group just now missed the question, or was waited for. */
@@ -230,7 +246,7 @@ final class Elections {
         } else if (next.isPresent() && (probe.complete() || overdue)) {
             begin(next.get(), Math.max(context.termState().term(), highestTerm) + 1, Optional.empty());
         } else if (next.filter(k -> k == Kind.VOTE).isPresent()) {
-            context.after(GRACE, () -> conclude(probe, true));
+            concludeAfter(GRACE, probe);
         } else if (probe.complete() || overdue) {
             giveUpUnlessOpening(probe);
         }
@@ -241,7 +257,7 @@ final class Elections {
         boolean allWereAsked =
                 probe.asked().size() == context.logState().voters().size() - 1;
         if (mayBeOpening() && allWereAsked && !probe.complete()) {
-            context.after(Duration.ofNanos(openedAt + FIRST_VOTE_NANOS - context.now()), () -> conclude(probe, true));
+            concludeAfter(Duration.ofNanos(openedAt + FIRST_VOTE_NANOS - context.now()), probe);
         } else {
             giveUp();
         }
@@ -274,7 +290,7 @@ final class Elections {
             round = null;
             announce(leader.get(), vote.term());
         } else if (leader.isPresent() && !vote.awaitsWished()) {
-            context.after(GRACE, () -> conclude(vote, true));
+            concludeAfter(GRACE, vote);
         } else if (overdue && vote.isWorthAsking()) {
             ask(vote);
         } else if (vote.complete() || overdue) {
@@ -315,18 +331,16 @@ final class Elections {
 
     /** Looks again after a while whether there is a leader; the less preferred a replica, the later. */
     void retryLater() {
-        if (retryArmed) {
+        if (nextTry.isSet()) {
             return;
         }
-        retryArmed = true;
         int rank = Math.max(0, context.peers().reachableVoters().indexOf(context.self()));
         Duration turn = Duration.ofMillis(RETRY_MS + rank * RANK_MS)
                 .plusNanos(Math.min(backoff.left(context.now()), LOOK_AGAIN_NANOS));
-        context.after(context.mayElect() ? turn : ASK_AGAIN, this::retry);
+        nextTry.set(context.mayElect() ? turn : ASK_AGAIN, this::retry);
     }
 
     private void retry() {
-        retryArmed = false;
         if (roles.leads() || roles.liveLeader().isPresent()) {
             return;
         }
@@ -364,14 +378,10 @@ final class Elections {
      * nobody there remembers it.
      */
     private void askAroundLater() {
-        if (!aroundArmed) {
-            aroundArmed = true;
-            context.after(ASK_AROUND, this::askAround);
-        }
+        nextAskAround.set(ASK_AROUND, this::askAround);
     }
 
     private void askAround() {
-        aroundArmed = false;
         if (!roles.leads() && roles.liveLeader().isEmpty()) {
             context.transport().reachable().forEach(this::askLeader);
             askAroundLater();

@@ -77,7 +77,7 @@ final class RaftGroup implements RoleChanges {
         now = new FollowerState(context, term, leader);
         following = now;
         context.peers().follow(leader);
-        endLeading(new ConsensusException.NotLeader(Optional.of(leader)), "another replica leads");
+        endLeading(Optional.of(leader), "another replica leads");
         plannedChanges.ledBy(leader);
         return now;
     }
@@ -122,7 +122,7 @@ final class RaftGroup implements RoleChanges {
     public void electionFailed() {
         if (suspended) {
             plannedChanges.failed();
-            endLeading(new ConsensusException.NotLeader(Optional.empty()), "the election failed");
+            endLeading(Optional.empty(), "the election failed");
             reportRole();
         }
     }
@@ -133,7 +133,7 @@ final class RaftGroup implements RoleChanges {
         following = null;
         context.termState().forgetLeader();
         context.peers().follow(null);
-        endLeading(new ConsensusException.NotLeader(Optional.empty()), reason);
+        endLeading(Optional.empty(), reason);
         if (led) {
             plannedChanges.fail(new ConsensusException.NotLeader(Optional.empty()));
             context.peers()
@@ -152,20 +152,21 @@ final class RaftGroup implements RoleChanges {
         following = null;
         context.peers().follow(null);
         if (leading != null && !organizer.equals(context.self())) {
-            endLeading(new ConsensusException.NotLeader(Optional.empty()), "an election is held");
+            endLeading(Optional.empty(), "an election is held");
         }
     }
 
-    private void endLeading(ConsensusException notLeader, String reason) {
+    private void endLeading(Optional<BrokerId> successor, String reason) {
         LeaderState ended = leading;
         boolean led = ended != null || suspended;
         leading = null;
         suspended = false;
         reportRole(); // those who wait for what fails now see it
-        if (ended != null) {
-            ended.end(notLeader);
-        }
         if (led) {
+            ConsensusException notLeader = new ConsensusException.NotLeader(successor);
+            if (ended != null) {
+                ended.end(notLeader);
+            }
             context.proposals()
                     .failAll(
                             notLeader,

@@ -74,6 +74,10 @@ final class Bench implements GroupTransport, Timers {
     List<BrokerId> shown = List.of();
     List<BrokerId> reachable = List.of(ME);
     long lastTerm;
+
+    /** How often a timer has given the group's thread something to do. */
+    int woken;
+
     private long now;
     private long order;
 
@@ -222,6 +226,7 @@ final class Bench implements GroupTransport, Timers {
             alarms.remove(next);
             now = next.at();
             next.task().run();
+            woken += work.size();
             run();
         }
         now = until;

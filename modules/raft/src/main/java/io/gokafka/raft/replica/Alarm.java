@@ -1,0 +1,52 @@
+package io.gokafka.raft.replica;
+
+import java.time.Duration;
+
+/**
+ * One task that runs later on the group's thread, unless it is cancelled. A cancelled task does not wake the group: most timeouts of an election
+ * are not needed any more when they come.
+ *
+ * <p>For the group's thread.
+ */
+final class Alarm {
+    private static final long NONE = 0;
+
+    private final GroupContext context;
+    private long lastNumber = NONE;
+
+    /** The number of the task that is to run; the timer's thread reads it, too. */
+    private volatile long wanted = NONE;
+
+    Alarm(GroupContext context) {
+        this.context = context;
+    }
+
+    /** Sets it; does nothing while it is set. */
+    void set(Duration delay, Runnable task) {
+        if (isSet()) {
+            return;
+        }
+        long number = ++lastNumber;
+        wanted = number;
+        context.options().timers().after(delay, () -> {
+            if (wanted == number) {
+                context.mailbox().post(() -> ring(number, task));
+            }
+        });
+    }
+
+    private void ring(long number, Runnable task) {
+        if (wanted == number) {
+            wanted = NONE;
+            task.run();
+        }
+    }
+
+    boolean isSet() {
+        return wanted != NONE;
+    }
+
+    void cancel() {
+        wanted = NONE;
+    }
+}
