@@ -10,8 +10,10 @@ package io.gokafka.broker.partition;
 final class CommittedBytes {
     private static final int STEPS = 256;
 
-    private final long[] baseOffsets = new long[STEPS];
-    private final long[] totals = new long[STEPS];
+    /** A ring that grows up to {@link #STEPS}: most of many partitions never have much in flight. */
+    private long[] baseOffsets = new long[2];
+
+    private long[] totals = new long[2];
     private int first;
     private int size;
     private long appended;
@@ -25,13 +27,25 @@ final class CommittedBytes {
     /** A batch was appended. */
     void appended(long baseOffset, int bytes) {
         appended += bytes;
+        if (size == totals.length && size < STEPS) {
+            baseOffsets = doubled(baseOffsets);
+            totals = doubled(totals);
+            first = 0;
+        }
         if (size < STEPS) {
-            int at = (first + size++) % STEPS;
+            int at = (first + size++) % totals.length;
             baseOffsets[at] = baseOffset;
             totals[at] = appended;
         } else {
             totals[(first + size - 1) % STEPS] = appended;
         }
+    }
+
+    private long[] doubled(long[] ring) {
+        long[] larger = new long[2 * size];
+        System.arraycopy(ring, first, larger, 0, size - first);
+        System.arraycopy(ring, 0, larger, size - first, first);
+        return larger;
     }
 
     /** What was in flight may be gone: it counts as if it were committed, so that nothing counts late. */
@@ -45,7 +59,7 @@ final class CommittedBytes {
         long total = committed;
         while (size > 0 && baseOffsets[first] < highWatermark) {
             total = totals[first];
-            first = (first + 1) % STEPS;
+            first = (first + 1) % totals.length;
             size--;
         }
         committed = total;

@@ -37,6 +37,7 @@ public final class GroupRaft extends RAFT {
         this.subView = subView;
         setId(RAFT_ID);
         raftId(self.value());
+        RaftSamples.drop(this);
     }
 
     /** Sends a message; it is dropped when the receiver is out of reach. */

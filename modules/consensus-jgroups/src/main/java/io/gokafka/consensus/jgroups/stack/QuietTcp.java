@@ -8,6 +8,8 @@ import org.jgroups.PhysicalAddress;
 import org.jgroups.blocks.cs.BaseServer;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCP;
+import org.jgroups.protocols.TP;
+import org.jgroups.stack.DiagnosticsHandler;
 import org.jgroups.stack.IpAddress;
 
 /**
@@ -53,6 +55,13 @@ final class QuietTcp extends TCP {
         peers.useSingleSenderThread(false);
         peers.setMaxSize(maxBundle);
         peers.removeQueueCapacity(TAKEN_AT_ONCE);
+    }
+
+    /** Nobody can probe. Each group would add a handler to a set that is copied for it. */
+    @Override
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as TP does
+    public <T extends TP> T registerProbeHandler(DiagnosticsHandler.ProbeHandler handler) {
+        return (T) this;
     }
 
     /** Tells peers this address from now on, instead of the one where this broker listens. Connections stay. */
