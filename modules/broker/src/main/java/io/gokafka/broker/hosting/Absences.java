@@ -4,6 +4,7 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions that this broker is to keep and that do not work here, with the reasons.
@@ -33,20 +34,25 @@ public final class Absences {
         return byKey.containsKey(key);
     }
 
-    /** Is told, on the thread of who changes them, that there are others; it must not block. */
+    /** Is told, on the thread of who changes them, that others are {@linkplain Absence#isMissing missing}; it must not block. */
     void onChange(Runnable listener) {
         onChange = listener;
     }
 
     void begin(PartitionKey key, Absence why) {
-        if (!why.equals(byKey.put(key, why))) {
+        Absence before = byKey.put(key, why);
+        if (!why.equals(before) && (why.isMissing() || isMissing(before))) {
             onChange.run();
         }
     }
 
     void end(PartitionKey key) {
-        if (byKey.remove(key) != null) {
+        if (isMissing(byKey.remove(key))) {
             onChange.run();
         }
+    }
+
+    private static boolean isMissing(@Nullable Absence absence) {
+        return absence != null && absence.isMissing();
     }
 }

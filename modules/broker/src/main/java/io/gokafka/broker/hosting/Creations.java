@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Creations {
     /** Replicas that are made at once, at most. */
-    static final int AT_ONCE = 128;
+    static final int AT_ONCE = 256;
 
     private final Set<PartitionKey> unfinished = ConcurrentHashMap.newKeySet();
     private final Duration patience;

@@ -35,6 +35,7 @@ public final class LeaderReports implements AutoCloseable {
     private final MetadataLeader leader;
     private final Map<Key, ReportLeaders.Led> waiting = new LinkedHashMap<>();
     private final LongAdder won = new LongAdder();
+    private final ReportPause pause = new ReportPause(Duration.ofMillis(2), Duration.ofMillis(500));
     private final Worker worker;
 
     /** Starts the worker. */
@@ -51,14 +52,22 @@ public final class LeaderReports implements AutoCloseable {
         synchronized (waiting) {
             waiting.put(new Key(led.topicId(), led.partition()), led);
         }
+        pause.added(led);
         worker.wake();
     }
 
     private void report() throws InterruptedException {
+        pause.taking();
         List<ReportLeaders.Led> batch = take();
-        if (batch.isEmpty()) {
-            return;
+        if (!batch.isEmpty()) {
+            report(batch);
         }
+        if (batch.size() < MOST_AT_ONCE) {
+            pause.after(batch);
+        }
+    }
+
+    private void report(List<ReportLeaders.Led> batch) throws InterruptedException {
         ReportLeaders request = new ReportLeaders(self, batch);
         long begin = System.nanoTime();
         try {

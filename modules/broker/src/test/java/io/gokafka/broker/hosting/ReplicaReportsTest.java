@@ -64,6 +64,25 @@ final class ReplicaReportsTest {
     }
 
     @Test
+    void aNewReplicaIsNewsOnlyWhenItWasOrBecomesMissing() throws InterruptedException {
+        Absence opening = new Absence("it is being opened", true, false);
+        long first = version();
+        absences.begin(key(0), opening);
+        absences.end(key(0));
+        absences.begin(key(0), opening);
+        assertEquals(first, version());
+        absences.begin(key(0), new Absence("no files", true));
+        long missing = version();
+        assertNotEquals(first, missing);
+        absences.begin(key(0), opening);
+        assertNotEquals(missing, version());
+    }
+
+    private long version() throws InterruptedException {
+        return reports.await(SELF, 0, Duration.ZERO).version();
+    }
+
+    @Test
     void whatThisBrokerSeesIsToldAsSoonAsItChanges() throws InterruptedException {
         ReplicaReport first = reports.await(SELF, 0, Duration.ofMinutes(1));
         assertEquals(Map.of(), first.missing());
