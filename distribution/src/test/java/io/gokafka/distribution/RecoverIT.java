@@ -9,15 +9,20 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.GokafkaClient;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Of two replicas, the leader's machine is gone for good: an operator lets the other one lead. */
+/** Of two replicas, one's machine is gone for good: an operator lets the other one lead. */
 class RecoverIT {
     private static final TopicPartition PARTITION = new TopicPartition("pair", 0);
 
@@ -73,6 +78,43 @@ class RecoverIT {
             sent.addAll(produce(client, "later", 10));
             assertEquals(sent, Values.read(client, PARTITION, sent.size()));
         }
+    }
+
+    /** The metadata keeps the last leader, so that one has to tell the others that it has stepped down. */
+    @Test
+    void aBrokerWithoutAReplicaSeesThatThereIsNoLeader() throws Exception {
+        try (TestCluster cluster = TestCluster.ofThree(directory);
+                GokafkaClient client = cluster.connect()) {
+            client.topics().create(PARTITION.topic(), 1, 2, Map.of());
+            BrokerNode leader = cluster.leader(PARTITION.topic(), 0);
+            List<BrokerNode> others = new ArrayList<>(cluster.nodes());
+            others.remove(leader);
+            List<BrokerId> replicas = client.topics()
+                    .describe(PARTITION.topic())
+                    .partitions()
+                    .getFirst()
+                    .replicas();
+            others.sort(Comparator.comparing(node -> replicas.contains(new BrokerId(node.id()))));
+            BrokerNode outsider = others.getFirst();
+            awaitSeen(outsider, true);
+
+            others.getLast().kill();
+            awaitSeen(outsider, false);
+
+            assertTrue(client.partitions().electUncleanLeader(PARTITION));
+            awaitSeen(outsider, true);
+        }
+    }
+
+    private static void awaitSeen(BrokerNode by, boolean isLed) {
+        Pattern seen = Pattern.compile("\"pair\"[^}]*\"leader\":\\s*" + (isLed ? "\"node" : "null"));
+        Await.until(by.id() + (isLed ? " names a leader" : " names no leader"), TestCluster.PATIENCE, () -> {
+            try (InputStream page =
+                    URI.create("http://" + by.http() + "/cluster").toURL().openStream()) {
+                return seen.matcher(new String(page.readAllBytes(), StandardCharsets.UTF_8))
+                        .find();
+            }
+        });
     }
 
     private static long bytes(GokafkaClient client, BrokerNode node) {

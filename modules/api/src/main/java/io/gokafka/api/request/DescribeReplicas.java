@@ -18,10 +18,17 @@ public record DescribeReplicas(long known, Duration maxWait) implements Request<
      *
      * @param version another one whenever the broker has something else to say, also after its restart
      * @param missing the replicas that do not take part; all others do
+     * @param ended terms that the broker was reported to lead and leads no longer, in partitions whose next leader it does not know
      */
-    public record Result(long version, List<Missing> missing) implements Response {
+    public record Result(long version, List<Missing> missing, List<ReportLeaders.Led> ended) implements Response {
         public Result {
             missing = List.copyOf(missing);
+            ended = List.copyOf(ended);
+        }
+
+        /** One without terms that have ended. */
+        public Result(long version, List<Missing> missing) {
+            this(version, missing, List.of());
         }
     }
 

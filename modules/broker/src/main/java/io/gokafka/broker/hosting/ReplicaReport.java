@@ -3,6 +3,7 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.DescribeReplicas.Missing;
+import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,10 +17,13 @@ import java.util.UUID;
  *
  * @param version another one whenever the broker has something else to say, also after its restart
  * @param missing the reasons, for people, by partition and by who has the replica
+ * @param ended the terms that the broker leads no longer, where it knows no later leader
  */
-public record ReplicaReport(long version, Map<PartitionKey, Map<BrokerId, String>> missing) {
+public record ReplicaReport(
+        long version, Map<PartitionKey, Map<BrokerId, String>> missing, Map<PartitionKey, Long> ended) {
     public ReplicaReport {
         missing = Map.copyOf(missing);
+        ended = Map.copyOf(ended);
     }
 
     private record Kind(UUID topic, BrokerId replica, String reason) {}
@@ -33,7 +37,9 @@ public record ReplicaReport(long version, Map<PartitionKey, Map<BrokerId, String
                         .put(some.replica(), some.reason());
             }
         }
-        return new ReplicaReport(answer.version(), missing);
+        Map<PartitionKey, Long> ended = new HashMap<>();
+        answer.ended().forEach(led -> ended.put(new PartitionKey(led.topicId(), led.partition()), led.term()));
+        return new ReplicaReport(answer.version(), missing, ended);
     }
 
     /** The report as an answer, in which partitions with the same reason go together. */
@@ -50,6 +56,10 @@ public record ReplicaReport(long version, Map<PartitionKey, Map<BrokerId, String
                                 kind.getValue(),
                                 kind.getKey().replica(),
                                 kind.getKey().reason()))
+                        .toList(),
+                ended.entrySet().stream()
+                        .map(term -> new ReportLeaders.Led(
+                                term.getKey().topic(), term.getKey().partition(), term.getValue()))
                         .toList());
     }
 

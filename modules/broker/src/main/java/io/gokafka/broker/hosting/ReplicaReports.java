@@ -22,6 +22,7 @@ public final class ReplicaReports {
 
     private final Absences absences;
     private final Map<PartitionKey, Set<BrokerId>> behind = new ConcurrentHashMap<>();
+    private final Map<PartitionKey, Long> ended = new ConcurrentHashMap<>();
     private final Map<BrokerId, ReplicaReport> others = new ConcurrentHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -70,6 +71,12 @@ public final class ReplicaReports {
         return Optional.ofNullable(others.get(by)).flatMap(report -> report.reason(partition, replica));
     }
 
+    /** Whether another broker has said that it leads a partition no longer in a term. A report that is out of date hides no later term. */
+    public boolean hasEnded(PartitionKey partition, BrokerId leader, long term) {
+        ReplicaReport report = others.get(leader);
+        return report != null && report.ended().getOrDefault(partition, Long.MIN_VALUE) >= term;
+    }
+
     /** Waits until this broker has something else to say than in the version that is known, though not for long; says it. */
     public ReplicaReport await(BrokerId self, long known, Duration atMost) throws InterruptedException {
         long nanos = atMost.toNanos();
@@ -96,13 +103,21 @@ public final class ReplicaReports {
         });
         behind.forEach((key, followers) -> followers.forEach(
                 follower -> missing.computeIfAbsent(key, k -> new HashMap<>()).put(follower, BEHIND)));
-        return new ReplicaReport(now, missing);
+        return new ReplicaReport(now, missing, ended);
     }
 
     /** Of a partition that this broker leads these followers are behind; none when it does not lead. */
     void areBehind(PartitionKey partition, Set<BrokerId> followers) {
         Set<BrokerId> before = followers.isEmpty() ? behind.remove(partition) : behind.put(partition, followers);
         if (!followers.equals(before == null ? Set.of() : before)) {
+            change();
+        }
+    }
+
+    /** This broker leads a term no longer, and knows no later leader; empty when there is nothing to tell of the partition. */
+    void ended(PartitionKey partition, Optional<Long> term) {
+        Long before = term.isPresent() ? ended.put(partition, term.get()) : ended.remove(partition);
+        if (!term.equals(Optional.ofNullable(before))) {
             change();
         }
     }

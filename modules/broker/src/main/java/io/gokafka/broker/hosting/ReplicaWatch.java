@@ -2,6 +2,7 @@ package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
@@ -9,6 +10,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
+import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
@@ -16,11 +18,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps the {@link ReplicaReports} up to date: looks at the followers in partitions that this broker leads and where something was committed, and asks
+ * Keeps the {@link ReplicaReports} up to date: looks at the followers in partitions that this broker leads and where something was committed, and at
+ * partitions that have lost their leader. It asks
  * each other broker for its report. That one answers when it has something new to say, so a cluster in order costs one question a broker and ten
  * seconds.
  *
@@ -54,6 +58,10 @@ public final class ReplicaWatch implements AutoCloseable {
     private final Peer peer;
     private final ReplicaReports reports;
     private final FollowerWatch followers = new FollowerWatch();
+
+    /** Looked at in each pass: the metadata may name this broker only after it has stepped down. */
+    private final Set<PartitionKey> withoutLeader = new HashSet<>();
+
     private final Map<BrokerId, Worker> asking = new HashMap<>();
     private final AtomicBoolean looksAtAll = new AtomicBoolean();
     private final Worker worker;
@@ -72,23 +80,35 @@ public final class ReplicaWatch implements AutoCloseable {
     }
 
     private void pass() {
-        followMembers(metadata.image());
+        ClusterImage image = metadata.image(); // before the roles are read: a term that it names has begun by then
+        followMembers(image);
         Set<PartitionKey> stirred = hosted.stirred().take();
         if (looksAtAll.getAndSet(false)) {
             stirred.addAll(hosted.keys());
         }
         stirred.addAll(followers.unsettled());
+        stirred.addAll(withoutLeader);
         long now = System.nanoTime();
-        for (PartitionKey key : stirred) {
-            reports.areBehind(
-                    key,
-                    followers.look(
-                            key,
-                            hosted.find(key)
-                                    .map(partition -> partition.replica())
-                                    .flatMap(Replica::status),
-                            now));
+        stirred.forEach(key -> look(key, image, now));
+    }
+
+    private void look(PartitionKey key, ClusterImage image, long now) {
+        Optional<Replica> replica = hosted.find(key).map(HostedPartition::replica);
+        Optional<GroupStatus> status = replica.flatMap(Replica::status);
+        reports.areBehind(key, followers.look(key, status, now));
+        if (replica.isPresent() && status.flatMap(s -> s.role().leader()).isEmpty()) {
+            withoutLeader.add(key);
+            reports.ended(key, status.flatMap(_ -> lastTermLed(image, key)));
+        } else if (withoutLeader.remove(key)) {
+            reports.ended(key, Optional.empty());
         }
+    }
+
+    /** The term in which this broker leads, as those think that have no replica. */
+    private Optional<Long> lastTermLed(ClusterImage image, PartitionKey key) {
+        return Optional.ofNullable(image.leaders().get(key))
+                .filter(leader -> leader.broker().equals(self))
+                .map(ClusterImage.Leader::term);
     }
 
     private void followMembers(ClusterImage image) {

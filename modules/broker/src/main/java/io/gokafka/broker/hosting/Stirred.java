@@ -55,9 +55,11 @@ final class Stirred {
         }
     }
 
-    /** What notes that something happens in a partition. */
+    /** What notes that something happens in a partition. That it is opened counts, too. */
     ReplicaListener of(PartitionKey key) {
-        return new Mark(key);
+        Mark mark = new Mark(key);
+        mark.set();
+        return mark;
     }
 
     /** Those partitions; what happens in them from now on is told by the next call. */

@@ -134,7 +134,8 @@ public final class ClusterDirectory {
         Optional<GroupStatus> own = own(topic, number);
         Optional<ClusterImage.Leader> last =
                 leader(topic, number, own).or(() -> forClient && own.isEmpty() ? expected(key) : Optional.empty());
-        Optional<ClusterImage.Leader> leader = last.filter(l -> reachable.contains(l.broker()));
+        Optional<ClusterImage.Leader> leader = last.filter(
+                l -> reachable.contains(l.broker()) && !hosted.reports().hasEnded(key, l.broker(), l.term()));
         // Without a leader as well: those whom the group counts on are not yet those whom the metadata wants.
         List<BrokerId> replicas = own.filter(s -> s.isLeader() || leader.isEmpty())
                 .map(GroupStatus::voters)

@@ -1,7 +1,9 @@
 package io.gokafka.broker.hosting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeReplicas;
@@ -38,7 +40,7 @@ final class ReplicaReportsTest {
         Map<PartitionKey, Map<BrokerId, String>> missing = new HashMap<>();
         List.of(0, 1, 2, 5, 7, 8).forEach(p -> missing.put(key(p), Map.of(SELF, "no files")));
         missing.put(key(3), Map.of(SELF, "damaged", THIRD, "behind"));
-        ReplicaReport report = new ReplicaReport(-17, missing);
+        ReplicaReport report = new ReplicaReport(-17, missing, Map.of(key(4), 9L));
         DescribeReplicas.Result answer = report.toAnswer();
         assertEquals(report, ReplicaReport.of(answer));
         assertEquals(3, answer.missing().size(), "partitions of one reason go together");
@@ -47,13 +49,22 @@ final class ReplicaReportsTest {
     @Test
     void aReplicaIsMissingWhenItsBrokerOrItsLeaderSaysSo() {
         assertEquals(Optional.empty(), reason(THIRD, Optional.of(LEADER)));
-        reports.told(LEADER, new ReplicaReport(1, Map.of(key(0), Map.of(THIRD, "behind"))));
+        reports.told(LEADER, new ReplicaReport(1, Map.of(key(0), Map.of(THIRD, "behind")), Map.of()));
         assertEquals(Optional.of("behind"), reason(THIRD, Optional.of(LEADER)));
         assertEquals(Optional.empty(), reason(THIRD, Optional.of(SELF)), "who does not lead has no say");
-        reports.told(THIRD, new ReplicaReport(1, Map.of(key(0), Map.of(THIRD, "no files"))));
+        reports.told(THIRD, new ReplicaReport(1, Map.of(key(0), Map.of(THIRD, "no files")), Map.of()));
         assertEquals(Optional.of("no files"), reason(THIRD, Optional.empty()));
         reports.isSilent(THIRD);
         assertEquals(Optional.empty(), reason(THIRD, Optional.empty()));
+    }
+
+    @Test
+    void aTermThatHasEndedHidesNoLaterOne() {
+        reports.told(LEADER, new ReplicaReport(1, Map.of(), Map.of(key(0), 5L)));
+        assertTrue(reports.hasEnded(key(0), LEADER, 5));
+        assertFalse(reports.hasEnded(key(0), LEADER, 6));
+        assertFalse(reports.hasEnded(key(1), LEADER, 5));
+        assertFalse(reports.hasEnded(key(0), THIRD, 5));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.ReassignPartition;
+import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.tck.transport.Samples.Sample;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,7 +109,8 @@ final class AdminSamples {
                         new DescribeReplicas.Result(
                                 Long.MAX_VALUE,
                                 List.of(new DescribeReplicas.Missing(
-                                        Samples.ID, List.of(0, 9_999), Samples.NODE2, "kein Platz für 5 €")))),
+                                        Samples.ID, List.of(0, 9_999), Samples.NODE2, "kein Platz für 5 €")),
+                                List.of(new ReportLeaders.Led(Samples.ID, 7, Long.MAX_VALUE)))),
                 new Sample(new DescribeReplicas(0, Duration.ZERO), new DescribeReplicas.Result(0, List.of())),
                 new Sample(
                         new ReassignPartition("orders", 7, Optional.of(List.of(Samples.NODE2, Samples.NODE1))),

@@ -54,6 +54,7 @@ final class DescribeReplicasMapping
                         .addAllPartitions(missing.partitions())
                         .setReplica(missing.replica().value())
                         .setReason(missing.reason())));
+        answer.ended().forEach(led -> message.addEnded(ReportLeadersMapping.writeLed(led)));
         return message.build();
     }
 
@@ -67,6 +68,9 @@ final class DescribeReplicasMapping
                                 missing.getPartitionsList(),
                                 new BrokerId(missing.getReplica()),
                                 missing.getReason()))
+                        .toList(),
+                message.getEndedList().stream()
+                        .map(ReportLeadersMapping::readLed)
                         .toList());
     }
 }

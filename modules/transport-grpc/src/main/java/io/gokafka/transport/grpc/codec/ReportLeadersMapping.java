@@ -28,7 +28,7 @@ final class ReportLeadersMapping
     public ReportLeadersRequest write(ReportLeaders request) {
         ReportLeadersRequest.Builder message =
                 ReportLeadersRequest.newBuilder().setBroker(request.broker().value());
-        request.leads().forEach(led -> message.addLeads(write(led)));
+        request.leads().forEach(led -> message.addLeads(writeLed(led)));
         return message.build();
     }
 
@@ -36,7 +36,9 @@ final class ReportLeadersMapping
     public ReportLeaders read(ReportLeadersRequest message) {
         return new ReportLeaders(
                 new BrokerId(message.getBroker()),
-                message.getLeadsList().stream().map(ReportLeadersMapping::read).toList());
+                message.getLeadsList().stream()
+                        .map(ReportLeadersMapping::readLed)
+                        .toList());
     }
 
     @Override
@@ -49,7 +51,7 @@ final class ReportLeadersMapping
         return new ReportLeaders.Result();
     }
 
-    private static LedPartition write(ReportLeaders.Led led) {
+    static LedPartition writeLed(ReportLeaders.Led led) {
         return LedPartition.newBuilder()
                 .setTopicId(led.topicId().toString())
                 .setPartition(led.partition())
@@ -57,7 +59,7 @@ final class ReportLeadersMapping
                 .build();
     }
 
-    private static ReportLeaders.Led read(LedPartition led) {
+    static ReportLeaders.Led readLed(LedPartition led) {
         return new ReportLeaders.Led(Values.readUuid(led.getTopicId()), led.getPartition(), led.getTerm());
     }
 }
