@@ -114,6 +114,19 @@ final class Elections {
         });
     }
 
+    /**
+     * Asks replicas that have come into reach for the leader. In a new group only the first voter needs to hear of this replica: it organises the
+     * election, or names the leader.
+     */
+    void greet(List<BrokerId> joined) {
+        boolean isNew = mayBeOpening() && context.mayElect();
+        for (BrokerId other : joined) {
+            if (!isNew || context.peers().reachableVoters().getFirst().equals(other)) {
+                askLeader(other);
+            }
+        }
+    }
+
     /** A replica that opened the group just now missed the question, or was waited for. */
     void opened(BrokerId replica) {
         ElectionRound now = round;

@@ -205,8 +205,7 @@ final class RaftGroup implements RoleChanges {
             context.peers().gone().forEach(now::left);
             joined.forEach(now::joined);
         } else if (liveLeader().isEmpty()) {
-            joined.forEach(other -> context.transport()
-                    .send(other, new RaftMessage.LeaderQuery(context.termState().term())));
+            elections.greet(joined);
             elections.retryLater();
         }
     }

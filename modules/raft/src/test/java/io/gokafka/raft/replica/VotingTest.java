@@ -96,6 +96,15 @@ class VotingTest {
     }
 
     @Test
+    void onlyInANewGroupTheFirstVoterAloneIsAskedForTheLeader() {
+        Bench fresh = new Bench(Map.of(), B, ME, C).open().peers(B, C).run();
+        assertEquals(List.of(B), fresh.sent.stream().map(Bench.Sent::to).toList());
+
+        Bench wiped = new Bench(Map.of(), B, ME, C).notNew().open().peers(B, C).run();
+        assertEquals(List.of(B, C), wiped.sent.stream().map(Bench.Sent::to).toList());
+    }
+
+    @Test
     void aSilentVoterOfANewGroupIsAskedAgainWhenItHasOpenedIt() {
         Bench bench = new Bench(Map.of(), ME, B, C).open().peers(B, C).run();
         bench.pass(Duration.ofMillis(1500));
