@@ -24,7 +24,6 @@ final class Elections {
     private static final Duration GRACE = Duration.ofMillis(20);
     private static final Duration SOON = Duration.ofMillis(30);
     private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
-    private static final Duration ASK_AROUND = Duration.ofSeconds(5);
     private static final int RETRY_MS = 100;
     private static final int RANK_MS = 250;
     /** While another's election is waited for. */
@@ -37,7 +36,7 @@ final class Elections {
     private final long openedAt;
     private final ElectionBackoff backoff;
     private final Alarm nextTry;
-    private final Alarm nextAskAround;
+    private final LeaderSearch search;
 
     /** Volatile for the timer's thread, which does not wake the group for a round that is over. */
     private volatile @Nullable ElectionRound round;
@@ -50,9 +49,13 @@ final class Elections {
         this.context = context;
         this.roles = roles;
         this.nextTry = new Alarm(context);
-        this.nextAskAround = new Alarm(context);
+        this.search = new LeaderSearch(context, roles);
         this.openedAt = context.now();
         this.backoff = new ElectionBackoff(context.settings().voteTimeout().multipliedBy(2));
+    }
+
+    LeaderSearch search() {
+        return search;
     }
 
     /** Asks around, and holds an election if that would succeed. */
@@ -76,7 +79,7 @@ final class Elections {
         round = null;
         backoff.end();
         nextTry.cancel();
-        nextAskAround.cancel();
+        search.cancel();
     }
 
     private void begin(Kind kind, long term, Optional<BrokerId> wished) {
@@ -122,7 +125,7 @@ final class Elections {
         boolean isNew = mayBeOpening() && context.mayElect();
         for (BrokerId other : joined) {
             if (!isNew || context.peers().reachableVoters().getFirst().equals(other)) {
-                askLeader(other);
+                search.askLeader(other);
             }
         }
     }
@@ -246,7 +249,7 @@ final class Elections {
         Optional<Kind> next = VoteRules.afterProbe(voters, probe.answers());
         if (leader.isPresent()) {
             round = null;
-            askLeader(leader.get());
+            search.askLeader(leader.get());
             context.after(SOON, this::organize); // when the view there still shows a leader that is gone
         } else if (next.filter(k -> k == Kind.FIRST_VOTE && !allVotersAnswered(probe))
                         .isPresent()
@@ -357,7 +360,7 @@ final class Elections {
         if (roles.leads() || roles.liveLeader().isPresent()) {
             return;
         }
-        askAroundLater();
+        search.askAroundLater();
         if (context.mayElect()
                 && Quorum.isMajority(
                         context.logState().voters(), context.peers().reachableVoters()::contains)) {
@@ -366,7 +369,7 @@ final class Elections {
             }
             retryLater();
         } else if (!context.mayElect()) {
-            askEveryone();
+            search.askEveryone();
             retryLater();
         }
     }
@@ -374,39 +377,5 @@ final class Elections {
     /** A new group waits for all of its voters anyway, and the first of them organises the election once it is there. */
     private boolean awaitsFirstVoter() {
         return mayBeOpening() && context.peers().reachableVoters().indexOf(context.self()) > 0;
-    }
-
-    /** Asks a replica that is said to lead for the log. */
-    void askLeader(BrokerId leader) {
-        if (roles.liveLeader().isEmpty() && !leader.equals(context.self())) {
-            context.transport()
-                    .send(
-                            leader,
-                            new RaftMessage.LeaderQuery(context.termState().term()));
-        }
-    }
-
-    /**
-     * Who misses a leader for long asks brokers that its log knows nothing of: the group may have been moved to them while this replica was away, and
-     * nobody there remembers it.
-     */
-    private void askAroundLater() {
-        nextAskAround.set(ASK_AROUND, this::askAround);
-    }
-
-    private void askAround() {
-        if (!roles.leads() && roles.liveLeader().isEmpty()) {
-            context.transport().reachable().forEach(this::askLeader);
-            askAroundLater();
-        }
-    }
-
-    private void askEveryone() {
-        context.peers()
-                .others()
-                .forEach(other -> context.transport()
-                        .send(
-                                other,
-                                new RaftMessage.LeaderQuery(context.termState().term())));
     }
 }

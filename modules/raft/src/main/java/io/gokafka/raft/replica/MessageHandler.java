@@ -34,7 +34,8 @@ final class MessageHandler {
             }
             case RaftMessage.Elected m -> group.elections().onElected(from, m);
             case RaftMessage.LeaderQuery m -> asked(from, m);
-            case RaftMessage.LeaderHint m -> m.leader().ifPresent(group.elections()::askLeader);
+            case RaftMessage.LeaderHint m ->
+                m.leader().ifPresent(group.elections().search()::askLeader);
             case RaftMessage.Resign m -> resigned(from, m);
         }
     }
