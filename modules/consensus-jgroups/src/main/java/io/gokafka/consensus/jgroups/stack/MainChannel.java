@@ -34,6 +34,7 @@ public final class MainChannel implements AutoCloseable {
     private static final String FORK_CHANNEL = "g"; // one a stack, and it travels with each message
 
     private final JChannel channel;
+    private final QuietTcp transport;
     private final AddressBook addresses;
     private final PeerDiscovery discovery;
     private final BrokerId self;
@@ -49,7 +50,7 @@ public final class MainChannel implements AutoCloseable {
         reachable = Set.of(self);
         QuietLogs.apply();
         RpcHeader.register();
-        QuietTcp transport = BrokerStack.transport(bind, settings);
+        transport = BrokerStack.transport(bind, settings);
         OwnAddress own = new OwnAddress(
                 transport.getBindAddr(),
                 advertised.filter(address -> !address.equals(bind)),
@@ -158,6 +159,7 @@ public final class MainChannel implements AutoCloseable {
     public ForkChannel fork(String group, SubView subView, Protocol... others) throws Exception {
         Protocol[] protocols =
                 Stream.concat(Stream.of(subView), Arrays.stream(others)).toArray(Protocol[]::new);
+        transport.groupOpened();
         ForkChannel fork = new ForkChannel(channel, group, FORK_CHANNEL, protocols);
         fork.connect(group);
         channel.removeChannelListener(

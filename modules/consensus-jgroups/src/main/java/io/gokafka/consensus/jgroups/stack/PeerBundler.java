@@ -2,9 +2,12 @@ package io.gokafka.consensus.jgroups.stack;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.jgroups.Address;
+import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.protocols.PerDestinationBundler;
+import org.jgroups.util.ByteArrayDataOutputStream;
 
 /**
  * Sends what goes to each destination by a thread of its own. An address that is asked whether a peer is there is a destination, too, and
@@ -13,6 +16,36 @@ import org.jgroups.protocols.PerDestinationBundler;
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 final class PeerBundler extends PerDestinationBundler {
+    private final SendPause pause = new SendPause(System::nanoTime);
+
+    void groupOpened() {
+        pause.groupOpened();
+    }
+
+    @Override
+    protected void sendSingle(Address to, Message message, ByteArrayDataOutputStream out) throws Exception {
+        super.sendSingle(to, message, out);
+        rest(message.getLength());
+    }
+
+    @Override
+    protected void sendMultiple(Address to, Address from, List<Message> messages, ByteArrayDataOutputStream out)
+            throws Exception {
+        long bytes = 0;
+        for (Message message : messages) {
+            bytes += message.getLength();
+        }
+        super.sendMultiple(to, from, messages, out);
+        rest(bytes);
+    }
+
+    private void rest(long sent) {
+        long nanos = pause.after(sent);
+        if (nanos > 0) {
+            LockSupport.parkNanos(nanos); // an early end does no harm
+        }
+    }
+
     /** Gives up all physical addresses but these. */
     void retain(Collection<PhysicalAddress> asked) {
         List<Address> givenUp = dests.keySet().stream()

@@ -79,6 +79,11 @@ final class QuietTcp extends TCP {
         super.start();
     }
 
+    /** See {@link SendPause}. */
+    void groupOpened() {
+        peers.groupOpened();
+    }
+
     /** Gives up what is kept for sending to other addresses than these. */
     void retainAsked(Collection<PhysicalAddress> asked) {
         peers.retain(asked);
