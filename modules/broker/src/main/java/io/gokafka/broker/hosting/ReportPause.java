@@ -7,8 +7,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Spaces the reports of first leaders while many partitions are created. Such a report is not urgent: the replicas know their leader
- * without it, and no producer has lost one. The report of a later leader ends the pause.
+ * Spaces the reports of first leaders while many partitions are created. Each report costs all brokers a new image of the metadata. The
+ * price is that a new partition takes its first record later by the pause. The report of a later leader ends the pause.
  *
  * <p>Threading: {@link #added} is for any thread, the rest for the one that reports.
  */
