@@ -30,6 +30,11 @@ public final class Absences {
         return Optional.ofNullable(byKey.get(key));
     }
 
+    /** How many do not work, those that are being opened among them. */
+    int size() {
+        return byKey.size();
+    }
+
     boolean has(PartitionKey key) {
         return byKey.containsKey(key);
     }

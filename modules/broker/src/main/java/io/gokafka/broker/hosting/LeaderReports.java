@@ -28,6 +28,8 @@ public final class LeaderReports implements AutoCloseable {
     /** Each report costs all brokers a new image of the metadata: when thousands of partitions get leaders, they are to share a few. */
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
 
+    private static final Duration PAUSE_OF_FIRST = Duration.ofMillis(500);
+
     private record Key(UUID topic, int partition) {}
 
     private final BrokerId self;
@@ -35,14 +37,15 @@ public final class LeaderReports implements AutoCloseable {
     private final MetadataLeader leader;
     private final Map<Key, ReportLeaders.Led> waiting = new LinkedHashMap<>();
     private final LongAdder won = new LongAdder();
-    private final ReportPause pause = new ReportPause(Duration.ofMillis(2), Duration.ofMillis(500));
+    private final ReportPause pause;
     private final Worker worker;
 
     /** Starts the worker. */
-    public LeaderReports(BrokerId self, ClusterMetadata metadata, MetadataLeader leader) {
+    public LeaderReports(BrokerId self, ClusterMetadata metadata, MetadataLeader leader, Absences absences) {
         this.self = self;
         this.metadata = metadata;
         this.leader = leader;
+        this.pause = new ReportPause(PAUSE_OF_FIRST, absences::size);
         this.worker = Worker.start("leader-reports", INTERVAL, this::report);
     }
 
@@ -59,15 +62,9 @@ public final class LeaderReports implements AutoCloseable {
     private void report() throws InterruptedException {
         pause.taking();
         List<ReportLeaders.Led> batch = take();
-        if (!batch.isEmpty()) {
-            report(batch);
+        if (batch.isEmpty()) {
+            return;
         }
-        if (batch.size() < MOST_AT_ONCE) {
-            pause.after(batch);
-        }
-    }
-
-    private void report(List<ReportLeaders.Led> batch) throws InterruptedException {
         ReportLeaders request = new ReportLeaders(self, batch);
         long begin = System.nanoTime();
         try {
@@ -76,6 +73,9 @@ public final class LeaderReports implements AutoCloseable {
             }
             leader.applyRepeatable(request, () -> metadata.reportLeaders(request));
             Thread.sleep(Duration.ofNanos(Math.min(System.nanoTime() - begin, LONGEST_PAUSE.toNanos())));
+            if (batch.size() < MOST_AT_ONCE) {
+                pause.after(batch);
+            }
         } catch (RequestException e) {
             LOG.log(Level.DEBUG, "leaders not reported yet: {0}", e.getMessage());
             putBack(batch);

@@ -24,9 +24,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Keeps the {@link ReplicaReports} up to date: looks at the followers in partitions that this broker leads and where something was committed, and at
- * partitions that have lost their leader. It asks
- * each other broker for its report. That one answers when it has something new to say, so a cluster in order costs one question a broker and ten
- * seconds.
+ * partitions that have lost their leader. It asks each other broker for its report. That one answers when it has something new to say, so a
+ * cluster in order costs one question a broker and ten seconds.
  *
  * <p>Threading: one worker looks at followers and after who is a member, another one for each broker asks it.
  */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /**
  * Spaces the reports of first leaders while many partitions are created. Each report costs all brokers a new image of the metadata. The
@@ -15,15 +16,14 @@ import java.util.concurrent.TimeUnit;
 final class ReportPause {
     private static final long FIRST_TERM = 1;
 
-    private final Duration forEach;
-    private final Duration longest;
+    private final Duration pause;
+    private final IntSupplier toCome;
     private final Semaphore urgent = new Semaphore(0);
-    private long firstInARow;
 
-    /** @param forEach how much longer the pause gets with each first leader that was reported */
-    ReportPause(Duration forEach, Duration longest) {
-        this.forEach = forEach;
-        this.longest = longest;
+    /** @param toCome how many replicas this broker has yet to open */
+    ReportPause(Duration pause, IntSupplier toCome) {
+        this.pause = pause;
+        this.toCome = toCome;
     }
 
     /** For a leader that has been queued. */
@@ -38,10 +38,10 @@ final class ReportPause {
         urgent.drainPermits();
     }
 
-    /** Waits after a report, or after a look that found nothing to report. */
+    /** Waits after a report. Who creates one small topic after the other is not held up. */
     void after(List<ReportLeaders.Led> reported) throws InterruptedException {
-        long first = reported.stream().filter(led -> led.term() == FIRST_TERM).count();
-        firstInARow = first == 0 ? 0 : firstInARow + first;
-        var _ = urgent.tryAcquire(Math.min(firstInARow * forEach.toNanos(), longest.toNanos()), TimeUnit.NANOSECONDS);
+        if (toCome.getAsInt() > Creations.AT_ONCE && reported.stream().allMatch(led -> led.term() == FIRST_TERM)) {
+            var _ = urgent.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
+        }
     }
 }

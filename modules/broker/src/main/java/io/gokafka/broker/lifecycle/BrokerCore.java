@@ -156,7 +156,8 @@ final class BrokerCore implements AutoCloseable {
                         space,
                         running::fail));
 
-        LeaderReports reports = parts.add("leader reports", new LeaderReports(self, metadata, leader));
+        LeaderReports reports =
+                parts.add("leader reports", new LeaderReports(self, metadata, leader, hosted.absences()));
         TransactionParts transactions = TransactionParts.of(
                 self,
                 metadata,

@@ -115,7 +115,7 @@ public final class BrokerWorld implements AutoCloseable {
         Map<String, HostPort> endpoints = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", 1));
         metadata.heardOf(
                 Await.result(metadata.join(new JoinCluster(SELF, UUID.randomUUID(), endpoints, Optional.empty()))));
-        reports = new LeaderReports(SELF, metadata, leader);
+        reports = new LeaderReports(SELF, metadata, leader, hosted.absences());
         ClusterDirectory directory = new ClusterDirectory(SELF, "cluster", metadata, hosted, consensus);
         GroupClock clock = new GroupClock(InstantSource.system(), () -> System.nanoTime() + groupsAhead.get());
         TransactionParts transactions = TransactionParts.of(

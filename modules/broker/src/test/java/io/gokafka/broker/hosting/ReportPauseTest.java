@@ -19,7 +19,7 @@ final class ReportPauseTest {
 
     @Test
     void firstLeadersWaitUntilAPartitionGetsAnotherLeader() throws InterruptedException {
-        ReportPause pause = new ReportPause(FOR_EVER, FOR_EVER);
+        ReportPause pause = new ReportPause(FOR_EVER, () -> Creations.AT_ONCE + 1);
         pause.added(LATER);
         pause.taking();
         pause.added(FIRST);
@@ -36,19 +36,18 @@ final class ReportPauseTest {
     }
 
     @Test
-    void thereIsNoPauseOnceNoFirstLeaderWasReported() {
-        ReportPause pause = new ReportPause(FOR_EVER, FOR_EVER);
+    void smallTopicsThatComeOneAfterTheOtherDoNotWait() {
+        ReportPause pause = new ReportPause(FOR_EVER, () -> 12);
         assertTimeoutPreemptively(SOON, () -> {
-            pause.added(LATER);
-            pause.after(List.of(FIRST));
-            pause.after(List.of());
-            pause.after(List.of(LATER));
+            for (int topic = 0; topic < 1000; topic++) {
+                pause.after(List.of(FIRST));
+            }
         });
     }
 
     @Test
-    void thePauseIsBounded() {
-        ReportPause pause = new ReportPause(FOR_EVER, Duration.ofMillis(1));
-        assertTimeoutPreemptively(SOON, () -> pause.after(List.of(FIRST)));
+    void thereIsNoPauseWhilePartitionsGetOtherLeaders() {
+        ReportPause pause = new ReportPause(FOR_EVER, () -> Creations.AT_ONCE + 1);
+        assertTimeoutPreemptively(SOON, () -> pause.after(List.of(FIRST, LATER)));
     }
 }
