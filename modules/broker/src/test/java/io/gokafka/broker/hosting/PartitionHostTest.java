@@ -175,7 +175,10 @@ final class PartitionHostTest {
         LogId log = replica("orders").id();
         moveToOther("orders");
         HostedPartitions now = world.restartPartitions();
-        Await.until("it is open", () -> now.find("orders", 0).isPresent());
+        // It is found before it has joined its group, and until then the world has the closed group.
+        Await.until(
+                "it is open",
+                () -> now.find("orders", 0).flatMap(p -> p.replica().status()).isPresent());
         world.consensus.group(log).learn(OTHER);
         world.host().wake();
         Await.until("it is let go", () -> now.find("orders", 0).isEmpty());
