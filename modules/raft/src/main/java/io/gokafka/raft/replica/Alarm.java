@@ -28,11 +28,7 @@ final class Alarm {
         }
         long number = ++lastNumber;
         wanted = number;
-        context.options().timers().after(delay, () -> {
-            if (wanted == number) {
-                context.mailbox().post(() -> ring(number, task));
-            }
-        });
+        context.afterIf(delay, () -> wanted == number, () -> ring(number, task));
     }
 
     private void ring(long number, Runnable task) {

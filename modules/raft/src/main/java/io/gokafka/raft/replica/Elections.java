@@ -110,11 +110,7 @@ final class Elections {
 
     @SuppressWarnings("ReferenceEquality") // whether it is still the round
     private void concludeAfter(Duration delay, ElectionRound ending) {
-        context.options().timers().after(delay, () -> {
-            if (round == ending) {
-                context.mailbox().post(() -> conclude(ending, true));
-            }
-        });
+        context.afterIf(delay, () -> round == ending, () -> conclude(ending, true));
     }
 
     /**

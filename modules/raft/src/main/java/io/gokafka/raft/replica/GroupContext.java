@@ -100,6 +100,19 @@ record GroupContext(
     }
 
     /**
+     * The same, but the group is not woken for a task that is not wanted any more.
+     *
+     * @param isWanted is asked on the timer's thread, so the task has to check once more
+     */
+    void afterIf(Duration delay, BooleanSupplier isWanted, Runnable task) {
+        options.timers().after(delay, () -> {
+            if (isWanted.getAsBoolean()) {
+                mailbox.post(task);
+            }
+        });
+    }
+
+    /**
      * Does something that blocks beside the group's thread, and goes on there with its result.
      *
      * @param counts whether a failure is the replica's, when it is back on the group's thread

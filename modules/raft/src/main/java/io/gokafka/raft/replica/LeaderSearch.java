@@ -45,12 +45,7 @@ final class LeaderSearch {
 
     /** Asks all replicas in reach. */
     void askEveryone() {
-        context.peers()
-                .others()
-                .forEach(other -> context.transport()
-                        .send(
-                                other,
-                                new RaftMessage.LeaderQuery(context.termState().term())));
+        context.peers().others().forEach(this::askLeader);
     }
 
     /** Stops asking around. */
