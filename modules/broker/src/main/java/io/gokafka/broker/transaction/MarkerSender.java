@@ -188,19 +188,25 @@ public final class MarkerSender {
         /** Another broker may lead by now what has waited for one that does not answer. */
         private List<Order> take() {
             List<Order> batch = new ArrayList<>();
-            for (Order next = waiting.poll(); next != null; next = waiting.poll()) {
+            for (Order next : drain()) {
                 if (carrier.leader(next.marker.partition())
                         .filter(broker::equals)
-                        .isEmpty()) {
+                        .isPresent()) {
+                    batch.add(next);
+                } else {
                     dispatch(next);
-                    continue;
-                }
-                batch.add(next);
-                if (batch.size() == MOST_MARKERS) {
-                    break;
                 }
             }
             return batch;
+        }
+
+        /** One worker at a time: several that are answered at once would split what fits into one request. */
+        private synchronized List<Order> drain() {
+            List<Order> orders = new ArrayList<>();
+            while (orders.size() < MOST_MARKERS && !waiting.isEmpty()) {
+                orders.add(waiting.remove());
+            }
+            return orders;
         }
 
         private void deliver(List<Order> batch) {

@@ -10,6 +10,7 @@ import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.WriteMarkers.Marker;
 import io.gokafka.tck.consensus.Await;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Markers on their way to a broker whose answers a test decides. */
@@ -88,6 +90,18 @@ final class MarkerSenderTest {
         waiting.forEach(Await::result);
         assertEquals(7, requests.stream().mapToInt(List::size).sum());
         assertEquals(5, requests.size());
+    }
+
+    @Test
+    void workersThatAreAnsweredAtOnceFillTheirRequests() {
+        occupyTheBroker();
+        List<CompletableFuture<Void>> waiting =
+                Stream.generate(() -> send(HEALTHY)).limit(21_000).toList();
+        mayAnswer.countDown();
+        waiting.forEach(Await::result);
+        List<Integer> sizes = requests.stream().skip(4).map(List::size).sorted().toList();
+        assertEquals(1_000, sizes.getFirst());
+        assertEquals(Collections.nCopies(10, 2_000), sizes.subList(1, sizes.size()));
     }
 
     @Test
