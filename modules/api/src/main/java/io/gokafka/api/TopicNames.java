@@ -2,7 +2,6 @@ package io.gokafka.api;
 
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** What a topic may be called: the rules of Apache Kafka ({@code org.apache.kafka.common.internals.Topic}). */
 public final class TopicNames {
@@ -15,8 +14,6 @@ public final class TopicNames {
     /** This one, and what Apache Kafka has beside it: clients take these for internal by their names. */
     private static final Set<String> INTERNAL =
             Set.of(CONSUMER_OFFSETS, "__transaction_state", "__share_group_state", "__cluster", "__cluster_metadata");
-
-    private static final Pattern ALLOWED = Pattern.compile("[a-zA-Z0-9._-]+");
 
     private TopicNames() {}
 
@@ -37,7 +34,7 @@ public final class TopicNames {
             return Optional.of(
                     "topic name is " + name.length() + " characters long: at most " + MAX_LENGTH + " are allowed");
         }
-        if (!ALLOWED.matcher(name).matches()) {
+        if (!Names.isPlain(name, MAX_LENGTH)) {
             return Optional.of(
                     "topic name '" + printable(name) + "' has illegal characters: allowed are A-Z a-z 0-9 . _ -");
         }
