@@ -120,6 +120,22 @@ class ClusterFaultsTest {
         replicas.forEach(r -> assertEquals(List.of("before", "after"), r.committedValues()));
     }
 
+    @Test
+    void silentConnectionsToTheReplicationPortHoldUpNoOther() throws IOException {
+        HostPort port = cluster.address(cluster.startThree().getFirst().broker());
+        List<Socket> silent = new ArrayList<>();
+        try {
+            while (silent.size() < 45) { // fewer than the kernel's backlog, so none waits to connect
+                silent.add(new Socket(port.host(), port.port()));
+            }
+            sendAndAwaitClose(port, "is read and refused".getBytes(StandardCharsets.US_ASCII));
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
+        }
+    }
+
     private static void sendAndAwaitClose(HostPort to, byte[] bytes) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(to.host(), to.port()), 2_000);

@@ -75,7 +75,7 @@ final class BrokerStack {
         tcp.enableSuspectEvents(true);
         tcp.setTimeServiceInterval(500);
         tcp.setBufferedInputStreamSize(READ_AT_ONCE);
-        settings.security().tls().ifPresent(tls -> tcp.setSocketFactory(new PeerSockets(settings.security(), tls)));
+        tcp.setSocketFactory(new PeerSockets(settings.security()));
         return tcp;
     }
 

@@ -1,7 +1,7 @@
 package io.gokafka.consensus.jgroups.stack;
 
+import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.security.Security;
-import io.gokafka.api.security.Tls;
 import io.gokafka.api.tls.TlsSocket;
 import java.io.IOException;
 import java.net.SocketAddress;
@@ -14,8 +14,8 @@ import javax.net.ssl.SSLException;
 import org.jgroups.util.Util;
 
 /**
- * Accepts brokers. Each connection shakes hands on a thread of its own, so a slow stranger holds up nobody. JGroups gets only those that
- * have shown a broker's certificate, and plain ones while security is not required.
+ * Accepts brokers. Each connection waits for its first byte and shakes hands on a thread of its own, so a silent stranger holds up nobody.
+ * JGroups gets only those that have shown a broker's certificate, and plain ones while security is not required.
  */
 final class PeerListener extends TlsSocket.Server {
     private static final System.Logger LOG = System.getLogger(PeerListener.class.getName());
@@ -23,13 +23,14 @@ final class PeerListener extends TlsSocket.Server {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Security security;
-    private final Tls tls;
+    /** Fewer where the process may open few files, which its logs need. */
+    private final int mostEntering = Math.clamp(FileDescriptors.limit().orElse(Long.MAX_VALUE) / 16, 8, MOST_ENTERING);
+
     private final BlockingQueue<TlsSocket> entering = new LinkedBlockingQueue<>(); // the oldest first
     private final BlockingQueue<TlsSocket> admitted = new LinkedBlockingQueue<>(MOST_ENTERING);
 
-    PeerListener(Security security, Tls tls) throws IOException {
+    PeerListener(Security security) throws IOException {
         this.security = security;
-        this.tls = tls;
     }
 
     @Override
@@ -42,7 +43,7 @@ final class PeerListener extends TlsSocket.Server {
         while (!isClosed()) {
             try {
                 TlsSocket socket = super.accept();
-                if (entering.size() >= MOST_ENTERING) {
+                if (entering.size() >= mostEntering) {
                     Util.close(entering.poll());
                 }
                 entering.add(socket);
@@ -65,8 +66,8 @@ final class PeerListener extends TlsSocket.Server {
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(PeerSockets.HANDSHAKE_MILLIS);
-            if (socket.beginsWithTls()) {
-                socket.handshake(tls.acceptBroker());
+            if (socket.beginsWithTls() && security.tls().isPresent()) {
+                socket.handshake(security.tls().get().acceptBroker());
             } else if (security.isRequired()) {
                 security.refused(
                         socket.remote(),
