@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -43,14 +44,18 @@ final class HttpConnection {
         this.handler = handler;
     }
 
-    /** Reads the request and answers it. The caller closes the socket. */
-    void serve() throws IOException {
+    /**
+     * Reads the request and answers it. The caller closes the socket.
+     *
+     * @param mayAnswer says whether to answer, once the head of a request has been read
+     */
+    void serve(BooleanSupplier mayAnswer) throws IOException {
         socket.setTcpNoDelay(true);
         HttpRequest.Peer peer = new HttpRequest.Peer(socket.remote(), within(HttpLimits.REQUEST_TIME, this::handshake));
         InputStream in = new BufferedInputStream(socket.getInputStream());
         String head = within(HttpLimits.REQUEST_TIME, () -> readHead(in));
-        if (head.isEmpty()) {
-            return; // a port check
+        if (head.isEmpty() || !mayAnswer.getAsBoolean()) {
+            return; // a port check, or closed to make room
         }
         Optional<HttpRequest> request = HttpRequest.parse(head, peer).map(bare -> bare.with(() -> readBody(bare, in)));
         boolean isWhole = isWhole(head) && head.lines().count() <= HttpLimits.MAX_HEADERS + 2;

@@ -10,8 +10,10 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -39,6 +41,9 @@ public final class HttpStatusServer implements AutoCloseable {
     private final int maxConnections = HttpLimits.connections();
     private final Thread acceptor = Thread.ofVirtual().name("http-accept").unstarted(this::accept);
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
+    /** Those that have not sent the head of a request yet, the oldest first. */
+    private final Queue<Socket> silent = new ConcurrentLinkedQueue<>();
+
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("http-", 0).factory());
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
@@ -97,11 +102,12 @@ public final class HttpStatusServer implements AutoCloseable {
         while (!server.isClosed()) {
             try {
                 TlsSocket socket = server.accept();
-                if (connections.size() >= maxConnections) {
+                if (connections.size() >= maxConnections && !closeOldestSilent()) {
                     close(socket);
                     continue;
                 }
                 connections.add(socket);
+                silent.add(socket);
                 threads.execute(() -> serve(socket));
             } catch (RejectedExecutionException e) {
                 return; // closed meanwhile, with all connections
@@ -111,12 +117,24 @@ public final class HttpStatusServer implements AutoCloseable {
         }
     }
 
+    /** Idle connections must not keep out a check of health: its failure gets the broker restarted. */
+    private boolean closeOldestSilent() {
+        Socket oldest = silent.poll();
+        if (oldest == null) {
+            return false;
+        }
+        connections.remove(oldest);
+        close(oldest);
+        return true;
+    }
+
     private void serve(TlsSocket socket) {
         try (socket) {
-            new HttpConnection(socket, security, timer, handler, answerMemory).serve();
+            new HttpConnection(socket, security, timer, handler, answerMemory).serve(() -> silent.remove(socket));
         } catch (IOException | RejectedExecutionException e) {
             LOG.log(Level.DEBUG, () -> "a connection to the status server ended: " + e.getMessage());
         } finally {
+            silent.remove(socket);
             connections.remove(socket);
         }
     }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,10 +23,14 @@ class HttpStatusServerTest {
     private final TestStatus status = new TestStatus();
     private HttpStatusServer server = HttpStatusServer.start(TestStatus.ANY_PORT, status, Security.OFF);
     private final HostPort address = server.boundAddress();
+    private final List<Socket> sockets = new ArrayList<>();
 
     @AfterEach
-    void close() {
+    void close() throws IOException {
         server.close();
+        for (Socket socket : sockets) {
+            socket.close();
+        }
     }
 
     @Test
@@ -156,19 +161,32 @@ class HttpStatusServerTest {
     }
 
     @Test
-    void connectionsAreBoundedAndComeFreeAgain() throws IOException {
-        List<Socket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < HttpLimits.MAX_CONNECTIONS + 50; i++) {
-                sockets.add(RawHttp.connect(address));
-            }
-            // Those beyond the limit are closed by the server; the last one is such.
-            assertEquals(-1, sockets.getLast().getInputStream().read());
-        } finally {
-            for (Socket socket : sockets) {
-                socket.close();
-            }
+    void silentConnectionsMakeRoomForACheckOfHealth() throws IOException {
+        for (int i = 0; i < HttpLimits.MAX_CONNECTIONS + 50; i++) {
+            sockets.add(RawHttp.connect(address));
         }
+        assertAlive();
+        assertEquals(-1, sockets.getFirst().getInputStream().read());
+    }
+
+    @Test
+    void connectionsAreBoundedAndComeFreeAgain() throws IOException {
+        Semaphore asked = new Semaphore(0);
+        Semaphore mayAnswer = new Semaphore(0);
+        status.whenAskedForReadiness = () -> {
+            asked.release();
+            mayAnswer.acquireUninterruptibly();
+        };
+        for (int i = 0; i < HttpLimits.connections(); i++) {
+            sockets.add(RawHttp.connect(address));
+            sockets.getLast()
+                    .getOutputStream()
+                    .write("GET /health/ready HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            asked.acquireUninterruptibly();
+        }
+        assertEquals("", RawHttp.get(address, "/health/live"));
+        mayAnswer.release(sockets.size());
+        assertEquals('H', sockets.getFirst().getInputStream().read(), "who has asked keeps its place");
         awaitAlive();
     }
 

@@ -13,9 +13,11 @@ final class TestStatus implements StatusSource {
     static final HostPort ANY_PORT = HostPort.parse("127.0.0.1:0");
 
     volatile Readiness readiness = new Readiness.Ready();
+    volatile Runnable whenAskedForReadiness = () -> {};
 
     @Override
     public Readiness readiness() {
+        whenAskedForReadiness.run();
         return readiness;
     }
 
