@@ -204,6 +204,8 @@
         <!-- *IT.java: they drive the image as processes. -->
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <!-- The optimising compiler would take the cores from the brokers. -->
+          <argLine>${test.jvm} -XX:TieredStopAtLevel=1</argLine>
           <properties>
             <!-- Classes that share a cluster say that they may run at the same time: most of their time is waiting. -->
             <configurationParameters>

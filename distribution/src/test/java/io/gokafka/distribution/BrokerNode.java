@@ -21,6 +21,10 @@ public final class BrokerNode {
     /** {@code -Dgokafka.storage=NAME} lets all tests run with another storage than the default. */
     private static final @Nullable String STORAGE = System.getProperty("gokafka.storage");
 
+    /** These brokers live too shortly for the optimising compiler to pay. The smoke test and the attack run with it. */
+    private static final Map<String, String> ENVIRONMENT =
+            Map.of("GOKAFKA_HEAP", "256m", "GOKAFKA_JVM_OPTS", "-XX:TieredStopAtLevel=1");
+
     private final Path directory;
     private final String id;
     private final int grpc;
@@ -90,7 +94,7 @@ public final class BrokerNode {
         settings.forEach(s -> args.addAll(List.of("--set", s)));
         args.addAll(List.of(more));
         ProcessBuilder builder =
-                Image.built().builder(directory, Map.of("GOKAFKA_HEAP", "256m"), args.toArray(String[]::new));
+                Image.built().builder(directory, ENVIRONMENT, args.toArray(String[]::new));
         if (disk != null) {
             builder.command(disk.wrap(builder.command()));
         }
