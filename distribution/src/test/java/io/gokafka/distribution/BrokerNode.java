@@ -93,8 +93,7 @@ public final class BrokerNode {
         }
         settings.forEach(s -> args.addAll(List.of("--set", s)));
         args.addAll(List.of(more));
-        ProcessBuilder builder =
-                Image.built().builder(directory, ENVIRONMENT, args.toArray(String[]::new));
+        ProcessBuilder builder = Image.built().builder(directory, ENVIRONMENT, args.toArray(String[]::new));
         if (disk != null) {
             builder.command(disk.wrap(builder.command()));
         }
