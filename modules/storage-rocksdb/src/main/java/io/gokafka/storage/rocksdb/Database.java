@@ -54,7 +54,7 @@ final class Database implements AutoCloseable {
      * @throws StorageException when that fails; damage is a {@link CorruptLogException}
      */
     static Database open(Path directory, RocksSettings settings) {
-        RecordTypes.mend(directory);
+        OpeningCheck.beforeStart(directory);
         NativeLibrary.load();
         NativeOptions options = new NativeOptions(settings);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
@@ -90,7 +90,7 @@ final class Database implements AutoCloseable {
      * @throws StorageException when there is none, it cannot be read, or is damaged
      */
     static Database openToRead(Path directory, RocksSettings settings) {
-        RecordTypes.check(directory);
+        OpeningCheck.beforeReading(directory);
         NativeLibrary.load();
         NativeOptions options = new NativeOptions(settings);
         List<ColumnFamilyHandle> handles = new ArrayList<>();

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,9 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An opening ends, whatever type a record of the manifest or of the write-ahead log has. */
+/** An opening ends, whatever type a record has, and never shows an earlier state of the manifest as the database. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class RecordTypesTest {
+class OpeningCheckTest {
     private static final int BLOCK = 32_768;
     private static final int HEADER = 7;
     private static final int ENTRIES = 100;
@@ -98,6 +99,44 @@ class RecordTypesTest {
         RocksSettings settings = RocksSettings.of(new Settings(Map.of()));
         assertThrows(CorruptLogException.class, () -> RocksInspection.open(copy, settings, Clock.systemUTC()));
         assertArrayEquals(before, Files.readAllBytes(wal()));
+    }
+
+    @Test
+    void aManifestThatEndsAtAnEarlierRecordIsDamageOrLosesNothing() throws IOException {
+        int flushes = 2; // too few for a merge, which would delete tables that the earlier states name
+        try (World world = World.open(directory)) {
+            ReplicaStore store = world.open(World.LOG);
+            for (int i = 0; i <= flushes; i++) {
+                World.fill(store, ENTRIES, SIZE);
+                store.log().sync();
+                if (i < flushes) {
+                    world.storage().database().merger().flush();
+                }
+            }
+        }
+        assertTrue(toldOfEachCut((flushes + 2) * ENTRIES).contains("what lay between them is missing"));
+    }
+
+    @Test
+    void aManifestThatEndsBeforeAColumnFamilyIsDamage() throws IOException {
+        assertTrue(toldOfEachCut(ENTRIES).contains("ends after 3 of 4 column families"));
+    }
+
+    /** Cuts the manifest before each record. What opens then has all entries; returns what is told of the rest. */
+    private String toldOfEachCut(int entries) throws IOException {
+        String name = "db/" + Files.readString(directory.resolve("db/CURRENT")).strip();
+        byte[] manifest = Files.readAllBytes(directory.resolve(name));
+        StringBuilder told = new StringBuilder();
+        for (int record : records(directory.resolve(name), 0)) {
+            World.copy(directory, copy);
+            Files.write(copy.resolve(name), Arrays.copyOf(manifest, record));
+            try (World world = World.open(copy)) {
+                assertEquals(World.texts(entries, SIZE), World.values(world.open(World.LOG)));
+            } catch (CorruptLogException e) {
+                told.append(e.getMessage());
+            }
+        }
+        return told.toString();
     }
 
     private void assertWhole() {
