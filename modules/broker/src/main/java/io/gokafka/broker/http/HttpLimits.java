@@ -20,7 +20,7 @@ final class HttpLimits {
 
     static final int MAX_HEADERS = 64;
 
-    /** Beyond them a new connection takes the place of the oldest that has not sent a request, or is closed. */
+    /** At this limit a new connection replaces the oldest one without a request. If all have a request, the new one is closed. */
     static final int MAX_CONNECTIONS = 256;
 
     /** Until a request has been read. */

@@ -41,7 +41,7 @@ public final class HttpStatusServer implements AutoCloseable {
     private final int maxConnections = HttpLimits.connections();
     private final Thread acceptor = Thread.ofVirtual().name("http-accept").unstarted(this::accept);
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
-    /** Those that have not sent the head of a request yet, the oldest first. */
+    /** Connections that have not yet sent a request line and its headers, the oldest first. */
     private final Queue<Socket> silent = new ConcurrentLinkedQueue<>();
 
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(

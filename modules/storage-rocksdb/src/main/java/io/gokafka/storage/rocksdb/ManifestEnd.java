@@ -19,7 +19,7 @@ final class ManifestEnd implements RecordFile.Fragments {
     private static final int COMPARATOR = 1;
     private static final int DATABASE_ID = 8193;
 
-    /** Has room for all of these. */
+    /** The start of the current record. It has room for all tagged numbers that are read. */
     private final ByteBuffer head = ByteBuffer.allocate(256);
 
     private long nextFileNumber;

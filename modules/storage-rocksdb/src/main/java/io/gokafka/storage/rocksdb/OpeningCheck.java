@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *   <li>A flipped bit or a torn write can give a record a type of recycled files, which we never write. RocksDB then reads that record again
  *       and again, before it looks at the checksum ({@code ReadPhysicalRecord} in {@code db/log_reader.cc}).
  *   <li>A manifest that is cut, or has a wrong length in a record, looks torn. RocksDB then opens an earlier state, deletes the later tables,
- *       and replays the newest changes on top. So {@link SyncedMark} misses nothing.
+ *       and replays the newest changes on top. {@link SyncedMark} finds the newest change, so it does not notice the loss.
  * </ul>
  *
  * <p>For a database that is not open.
@@ -90,7 +90,7 @@ final class OpeningCheck {
         }
     }
 
-    /** Reads them all; returns the number of their first change, with which its record begins, or {@link #NONE}. */
+    /** Reads all files of the write-ahead log. Returns the sequence number of their first change, or {@link #NONE}. */
     private static long firstSequence(List<Path> wals, RecordFile.Recycled recycled) throws IOException {
         AtomicLong first = new AtomicLong(NONE);
         for (Path wal : wals) {

@@ -23,7 +23,7 @@ final class PeerListener extends TlsSocket.Server {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Security security;
-    /** Fewer where the process may open few files, which its logs need. */
+    /** How many connections may wait for their first byte or handshake. A low limit of open files lowers it. */
     private final int mostEntering = Math.clamp(FileDescriptors.limit().orElse(Long.MAX_VALUE) / 16, 8, MOST_ENTERING);
 
     private final BlockingQueue<TlsSocket> entering = new LinkedBlockingQueue<>(); // the oldest first
