@@ -16,8 +16,14 @@ public final class FileDescriptors {
     private static final Path LIMITS = Path.of("/proc/self/limits");
     private static final String NAME = "Max open files";
 
-    /** Segments that storage keeps open, the program's own, and connections to other brokers. At most half of all. */
-    private static final long OTHERS = 2048;
+    /** The program's own files, and connections to other brokers. */
+    private static final long OWN = 1024;
+
+    /** The most that a storage keeps open by default. */
+    private static final int STORAGE = 8192;
+
+    /** RocksDB needs so many. */
+    private static final int LEAST_OF_STORAGE = 32;
 
     private FileDescriptors() {}
 
@@ -42,6 +48,35 @@ public final class FileDescriptors {
                 .filter(soft -> soft.matches("\\d{1,18}")) // else there is none
                 .mapToLong(Long::parseLong)
                 .findFirst();
+    }
+
+    /**
+     * As many files as are wanted, or a part of the limit when that is less.
+     *
+     * @param wanted 1 or more
+     * @param parts 8 for an eighth of the limit; 1 or more
+     * @param least the part counts as this many when it is less; 1 or more
+     */
+    public static int share(int wanted, int parts, int least) {
+        return share(limit(), wanted, parts, least);
+    }
+
+    /** The same under a given limit. */
+    static int share(OptionalLong limit, int wanted, int parts, int least) {
+        return limit.isEmpty() ? wanted : (int) Math.min(wanted, Math.max(least, limit.getAsLong() / parts));
+    }
+
+    /**
+     * How many files a storage may keep open: as many as are wanted, or a quarter of the limit when that is less.
+     *
+     * @param wanted 1 or more
+     */
+    public static int ofStorage(int wanted) {
+        return ofStorage(limit(), wanted);
+    }
+
+    static int ofStorage(OptionalLong limit, int wanted) {
+        return share(limit, wanted, 4, LEAST_OF_STORAGE);
     }
 
     /**
@@ -70,7 +105,7 @@ public final class FileDescriptors {
 
     /** The connections that there is room for under a limit. */
     static int room(long limit, int quarters) {
-        long left = limit - Math.min(OTHERS, limit / 2);
+        long left = limit - Math.min(OWN + ofStorage(OptionalLong.of(limit), STORAGE), limit / 2);
         return Math.clamp(left / 4 * quarters, 1, Integer.MAX_VALUE);
     }
 

@@ -2,7 +2,6 @@ package io.gokafka.broker.http;
 
 import io.gokafka.api.config.FileDescriptors;
 import java.time.Duration;
-import java.util.OptionalLong;
 
 /** Bounds of the status server: what goes beyond them costs the peer its connection. */
 final class HttpLimits {
@@ -33,7 +32,6 @@ final class HttpLimits {
 
     /** Fewer connections where the process may open few files, which its logs need. */
     static int connections() {
-        OptionalLong files = FileDescriptors.limit();
-        return files.isEmpty() ? MAX_CONNECTIONS : Math.clamp(files.getAsLong() / 8, 8, MAX_CONNECTIONS);
+        return FileDescriptors.share(MAX_CONNECTIONS, 8, 8);
     }
 }

@@ -1,6 +1,7 @@
 package io.gokafka.storage.file;
 
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.config.Settings;
 import java.util.List;
 
@@ -23,10 +24,10 @@ record FileSettings(long indexInterval, int maxOpenFiles, boolean verifySealed, 
 
     static final ConfigKey<Integer> MAX_OPEN_FILES = ConfigKey.integer(
             "storage.file.max-open-files",
-            1024,
+            8192,
             16,
             1_000_000,
-            "Segment files that are kept open, over all partitions. Files that are in use at the moment are never"
+            "Segment files that are kept open, over all partitions; at most a quarter of what the process may open. Files that are in use at the moment are never"
                     + " closed, so a broker that serves more readers at a time has more.");
 
     static final ConfigKey<Boolean> VERIFY_SEALED = ConfigKey.flag(
@@ -50,7 +51,7 @@ record FileSettings(long indexInterval, int maxOpenFiles, boolean verifySealed, 
     static FileSettings of(Settings settings) {
         return new FileSettings(
                 settings.get(INDEX_INTERVAL),
-                settings.get(MAX_OPEN_FILES),
+                FileDescriptors.ofStorage(settings.get(MAX_OPEN_FILES)),
                 settings.get(VERIFY_SEALED),
                 settings.get(JOURNAL));
     }

@@ -1,5 +1,6 @@
 package io.gokafka.storage.rocksdb;
 
+import io.gokafka.api.config.FileDescriptors;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -66,7 +67,7 @@ final class NativeOptions implements AutoCloseable {
         // After an error in the background only opening again helps: nothing is tried twice. Only what found no space
         // RocksDB resumes all the same; once a change has met that, Journal takes no more.
         options.setMaxBgErrorResumeCount(0);
-        options.setMaxOpenFiles(OpenFiles.atMost(settings.maxOpenFiles()));
+        options.setMaxOpenFiles(FileDescriptors.ofStorage(settings.maxOpenFiles()));
         options.setMaxTotalWalSize(settings.maxWal());
         options.setWriteBufferManager(own(new WriteBufferManager(settings.writeBuffers(), cache)));
         options.setMaxBackgroundJobs(2);

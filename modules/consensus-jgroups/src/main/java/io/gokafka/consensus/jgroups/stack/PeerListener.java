@@ -24,7 +24,7 @@ final class PeerListener extends TlsSocket.Server {
 
     private final Security security;
     /** How many connections may wait for their first byte or handshake. A low limit of open files lowers it. */
-    private final int mostEntering = Math.clamp(FileDescriptors.limit().orElse(Long.MAX_VALUE) / 16, 8, MOST_ENTERING);
+    private final int mostEntering = FileDescriptors.share(MOST_ENTERING, 16, 8);
 
     private final BlockingQueue<TlsSocket> entering = new LinkedBlockingQueue<>(); // the oldest first
     private final BlockingQueue<TlsSocket> admitted = new LinkedBlockingQueue<>(MOST_ENTERING);
