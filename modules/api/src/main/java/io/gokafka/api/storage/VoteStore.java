@@ -13,7 +13,7 @@ public interface VoteStore {
     Vote load();
 
     /**
-     * Replaces the vote.
+     * Replaces the vote. Terms do not go down: the caller never stores one below the term that is there.
      *
      * @throws StorageException when it could not be made durable
      */

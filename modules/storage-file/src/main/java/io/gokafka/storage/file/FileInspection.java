@@ -48,7 +48,7 @@ final class FileInspection implements StorageInspection {
     public LogInspection open(LogId id) {
         Path directory = directory(id);
         try {
-            return FileLogInspection.open(id, directory, journaled(id), settings);
+            return FileLogInspection.open(id, directory, journaled(), settings);
         } catch (IOException e) {
             throw new StorageException("cannot read log " + id + " in " + directory, e);
         }
@@ -58,16 +58,16 @@ final class FileInspection implements StorageInspection {
     public void verify(LogId id, VerifyListener listener) {
         Path directory = directory(id);
         try {
-            new LogVerification(directory, journaled(id), listener).run();
+            new LogVerification(directory, journaled().of(id), listener).run();
         } catch (IOException e) {
             throw new StorageException("cannot read log " + id + " in " + directory, e);
         }
     }
 
-    private JournaledEnds.Range journaled(LogId id) throws IOException {
+    private JournaledEnds journaled() throws IOException {
         JournaledEnds read = journaled == null ? JournaledEnds.read(root) : journaled;
         journaled = read;
-        return read.of(id);
+        return read;
     }
 
     private Path directory(LogId id) {

@@ -26,10 +26,12 @@ final class FileLogInspection implements LogInspection {
     private final LogId id;
     private final StoredLog log;
     private final LogView view;
+    private final Optional<JournaledVote> journaledVote;
     /** Where the read before has ended. */
     private Place next = new Place(-1, -1, 0);
 
-    private FileLogInspection(LogId id, StoredLog log, LogView view) {
+    private FileLogInspection(LogId id, StoredLog log, LogView view, Optional<JournaledVote> journaledVote) {
+        this.journaledVote = journaledVote;
         this.id = id;
         this.log = log;
         this.view = view;
@@ -40,11 +42,11 @@ final class FileLogInspection implements LogInspection {
      *
      * @throws CorruptLogException as {@link LogRecovery#open}
      */
-    static FileLogInspection open(LogId id, Path directory, JournaledEnds.Range journaled, FileSettings settings)
+    static FileLogInspection open(LogId id, Path directory, JournaledEnds journaled, FileSettings settings)
             throws IOException {
         StoredLog log = StoredLog.of(directory);
         try {
-            return new FileLogInspection(id, log, StoredEnd.of(log, journaled, settings));
+            return new FileLogInspection(id, log, StoredEnd.of(log, journaled.of(id), settings), journaled.voteOf(id));
         } catch (IOException | RuntimeException e) {
             log.close();
             throw e;
@@ -113,7 +115,11 @@ final class FileLogInspection implements LogInspection {
 
     @Override
     public Vote vote() {
-        return new FileVoteStore(log.directory()).load();
+        Vote inFile = new FileVoteStore(log.directory()).load();
+        return journaledVote
+                .filter(vote -> vote.isOfLogAt(log.active().serial()))
+                .map(vote -> vote.or(inFile))
+                .orElse(inFile);
     }
 
     @Override

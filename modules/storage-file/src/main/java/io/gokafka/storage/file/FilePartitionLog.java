@@ -8,6 +8,7 @@ import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.TermStart;
+import io.gokafka.api.storage.VoteStore;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +22,13 @@ final class FilePartitionLog implements PartitionLog {
     private final LogReader reader;
     private final LogRewriter rewriter;
 
-    private FilePartitionLog(LogContext context, LogState state) {
+    private FilePartitionLog(LogContext context, LogState state, boolean isNew) {
         this.state = state;
-        this.changes = new LogChanges(context, state);
+        this.changes = new LogChanges(
+                context,
+                state,
+                new FileVoteStore(
+                        context.directory(), context.notes(), context.shared().bulk(), isNew));
         this.reader = new LogReader(context, state);
         this.appender = new LogAppender(context, state, changes);
         this.trimmer = new LogTrimmer(context, state, changes, reader);
@@ -31,12 +36,12 @@ final class FilePartitionLog implements PartitionLog {
     }
 
     static FilePartitionLog open(LogContext context) {
-        return new FilePartitionLog(context, LogRecovery.open(context));
+        return new FilePartitionLog(context, LogRecovery.open(context), false);
     }
 
     /** One that was created just now, with this manifest. */
     static FilePartitionLog openNew(LogContext context, Manifest manifest) {
-        return new FilePartitionLog(context, LogRecovery.openNew(context, manifest));
+        return new FilePartitionLog(context, LogRecovery.openNew(context, manifest), true);
     }
 
     @Override
@@ -136,6 +141,11 @@ final class FilePartitionLog implements PartitionLog {
     @Override
     public void noteCompacted(long index) {
         rewriter.noteCompacted(index);
+    }
+
+    /** The votes are here, as the journal settles them together with the log. */
+    VoteStore votes() {
+        return changes.votes();
     }
 
     void close() {

@@ -15,24 +15,31 @@ final class FileSnapshotStore implements SnapshotStore {
 
     private final AtomicFile file;
     private final UnsyncedLogs.Notes notes;
+    /** Whether it is known that there is no file. */
+    private boolean isAbsent;
 
     /** For one that is only read. */
     FileSnapshotStore(Path directory) {
-        this(directory, UnsyncedLogs.Notes.NONE);
+        this(directory, UnsyncedLogs.Notes.NONE, false);
     }
 
-    FileSnapshotStore(Path directory, UnsyncedLogs.Notes notes) {
+    /** @param isNew whether the directory was made just now */
+    FileSnapshotStore(Path directory, UnsyncedLogs.Notes notes, boolean isNew) {
+        this.isAbsent = isNew;
         this.notes = notes;
         this.file = new AtomicFile(directory, "snapshot", MAGIC);
     }
 
     @Override
     public synchronized Optional<Snapshot> load() {
-        return file.read().map(bytes -> SnapshotCodec.decode(bytes, file.path().toString()));
+        Optional<ByteBuffer> content = isAbsent ? Optional.empty() : file.read();
+        isAbsent = content.isEmpty();
+        return content.map(bytes -> SnapshotCodec.decode(bytes, file.path().toString()));
     }
 
     @Override
     public synchronized void store(Snapshot snapshot) {
+        isAbsent = false;
         try {
             notes.during(() -> file.replace(ByteBuffer.wrap(SnapshotCodec.encode(snapshot))));
         } catch (IOException e) {

@@ -47,22 +47,22 @@ final class FileStorage implements Storage {
                 }
                 shared.journal().files().forget(id);
                 LogContext context = new LogContext(id, directories.of(id), config, shared);
-                FilePartitionLog log = directories.exists(id)
-                        ? FilePartitionLog.open(context)
-                        : FilePartitionLog.openNew(context, directories.create(id, shared.bulk()));
-                return storeOf(context, log, onClose);
+                boolean isNew = !directories.exists(id);
+                FilePartitionLog log = isNew
+                        ? FilePartitionLog.openNew(context, directories.create(id, shared.bulk()))
+                        : FilePartitionLog.open(context);
+                return storeOf(context, log, isNew, onClose);
             } catch (IOException e) {
                 throw new StorageException("cannot open log " + id, e);
             }
         });
     }
 
-    private static ReplicaStore storeOf(LogContext context, FilePartitionLog log, Runnable onClose) {
+    private static ReplicaStore storeOf(LogContext context, FilePartitionLog log, boolean isNew, Runnable onClose) {
         return new SimpleReplicaStore(
                 log,
-                new FileVoteStore(
-                        context.directory(), context.notes(), context.shared().bulk()),
-                new FileSnapshotStore(context.directory(), context.notes()),
+                log.votes(),
+                new FileSnapshotStore(context.directory(), context.notes(), isNew),
                 log::close,
                 onClose);
     }

@@ -61,7 +61,7 @@ public final class FileStorageProvider implements StorageProvider {
         try {
             JournalReplay.run(directories, shared, _ -> true);
             JournalFiles.delete(context.directory());
-        } catch (IOException e) {
+        } catch (IOException | StorageException e) {
             shared.bulk().close();
             throw new StorageException(
                     "cannot write what the journal in " + context.directory() + " has back to the logs: "

@@ -14,13 +14,17 @@ final class FileVoteStore implements VoteStore {
 
     private final AtomicFile file;
     private final UnsyncedLogs.Notes notes;
+    /** Whether it is known that there is no file. */
+    private boolean isAbsent;
 
     /** For one that is only read. */
     FileVoteStore(Path directory) {
-        this(directory, UnsyncedLogs.Notes.NONE, BulkSync.NEVER);
+        this(directory, UnsyncedLogs.Notes.NONE, BulkSync.NEVER, false);
     }
 
-    FileVoteStore(Path directory, UnsyncedLogs.Notes notes, BulkSync syncs) {
+    /** @param isNew whether the directory was made just now */
+    FileVoteStore(Path directory, UnsyncedLogs.Notes notes, BulkSync syncs, boolean isNew) {
+        this.isAbsent = isNew;
         this.notes = notes;
         this.file = new AtomicFile(directory, "vote", MAGIC, syncs);
     }
@@ -32,15 +36,32 @@ final class FileVoteStore implements VoteStore {
 
     @Override
     public synchronized Vote load() {
-        return file.read()
-                .map(bytes -> VoteCodec.decode(bytes, file.path().toString()))
-                .orElse(Vote.NONE);
+        return isAbsent
+                ? Vote.NONE
+                : file.read()
+                        .map(bytes -> VoteCodec.decode(bytes, file.path().toString()))
+                        .orElse(Vote.NONE);
     }
 
     @Override
     public synchronized void store(Vote vote) {
+        isAbsent = false;
         try {
             notes.during(() -> file.overwrite(ByteBuffer.wrap(VoteCodec.encode(vote))));
+        } catch (IOException e) {
+            throw new StorageException("cannot store the vote in " + file.path(), e);
+        }
+    }
+
+    /** Whether one vote can be written over the other. */
+    static boolean haveSameLength(Vote one, Vote other) {
+        return VoteCodec.encode(one).length == VoteCodec.encode(other).length;
+    }
+
+    /** Writes a vote over one of the same length, not durably. */
+    synchronized void storeUnsynced(Vote vote) {
+        try {
+            DiskFiles.writeOver(file.path(), ByteBuffer.wrap(file.bytesOf(ByteBuffer.wrap(VoteCodec.encode(vote)))));
         } catch (IOException e) {
             throw new StorageException("cannot store the vote in " + file.path(), e);
         }

@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the small syncs of many logs one. What little a log has appended since its last sync is written here a second time, together
  * with that of all others who want theirs at the moment, and one sync is for all. The segments themselves are synced later, once for
  * many appends: before the place in the {@link JournalFiles} is needed again.
+ *
+ * <p>Votes share these syncs too: see {@link JournaledVoteStore}.
  *
  * <p>After a crash {@link JournalReplay} writes back to the segments what is here. Bytes of a segment are never overwritten by others, and no
  * two segments of a log's name ever have the same serial, so it does not matter what became of the log in between.
@@ -92,11 +95,31 @@ final class Journal {
      */
     boolean sync(LogId id, LogChanges log, Segment segment, long from, long to, LogChanges.Change<?> inSegment)
             throws IOException {
+        return hereOr(
+                () -> to - from <= LARGEST_PIECE
+                        && syncHere(id, log, frame -> frame.reserve(id, segment, from, to), false),
+                inSegment);
+    }
+
+    /**
+     * Makes a vote durable. Votes come by thousands when a broker dies, so the first of a frame lets the others that are ready join it.
+     *
+     * @param inFile does it in the vote's file: when there is nothing to share, and when this cannot take it
+     * @return whether it is durable here, and not in the file
+     */
+    boolean store(LogId id, LogChanges log, JournaledVote vote, Runnable inFile) throws IOException {
+        return hereOr(() -> syncHere(id, log, frame -> frame.add(id, vote), true), () -> {
+            inFile.run();
+            return true;
+        });
+    }
+
+    private boolean hereOr(LogChanges.Change<Boolean> here, LogChanges.Change<?> alone) throws IOException {
         boolean shared = running.incrementAndGet() >= use.fewest();
         try {
-            boolean taken = shared && to - from <= LARGEST_PIECE && syncHere(id, log, segment, from, to);
+            boolean taken = shared && here.run();
             if (!taken) {
-                inSegment.run();
+                alone.run();
             }
             return taken;
         } finally {
@@ -104,13 +127,17 @@ final class Journal {
         }
     }
 
-    private boolean syncHere(LogId id, LogChanges log, Segment segment, long from, long to) throws IOException {
+    /** @param mayYield whether other threads that are ready to run go first, so that they can join */
+    @SuppressWarnings("ThreadPriorityCheck") // a virtual thread that yields is queued behind those that are ready
+    private boolean syncHere(
+            LogId id, LogChanges log, Function<JournalFrame, Optional<JournalFrame.Piece>> adding, boolean mayYield)
+            throws IOException {
         if (frameSize == 0) {
             return false;
         }
         Group group;
         boolean first;
-        Optional<JournalFrame.Place> place;
+        Optional<JournalFrame.Piece> place;
         joining.lock();
         try {
             Group present = open;
@@ -118,7 +145,7 @@ final class Journal {
             group = present == null
                     ? new Group(last, new JournalFrame(buffers.take().limit(frameSize)))
                     : present;
-            place = group.frame.reserve(id, segment, from, to);
+            place = adding.apply(group.frame);
             if (place.isEmpty()) {
                 return false;
             }
@@ -135,6 +162,9 @@ final class Journal {
             group.ready();
             if (first) {
                 group.before.join(); // others join meanwhile
+                if (mayYield) {
+                    Thread.yield();
+                }
                 write(group);
             }
         }

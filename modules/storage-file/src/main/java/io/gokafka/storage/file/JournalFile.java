@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the files of a {@link Journal}: written from its start to its end, then kept until each log has synced its own segment, then
+ * One of the files of a {@link Journal}: written from its start to its end, then kept until each log has synced its own files, then
  * written from its start again. It grows with its first pass; from then on a sync has nothing to write but the bytes.
  *
  * <p>One thread at a time writes. What is owed is looked at by any.
@@ -25,7 +25,7 @@ final class JournalFile {
     private final Path directory;
     private final Path path;
     private final long capacity;
-    /** Logs that may have something durable here which their segments have not. */
+    /** Logs that may have something durable here which their own files have not. */
     private final Map<LogId, LogChanges> owed = new ConcurrentHashMap<>();
 
     private @Nullable FileChannel channel;
@@ -74,7 +74,7 @@ final class JournalFile {
     }
 
     /**
-     * Has each log sync its own segment, several at once when there are many; what cannot is owed as before.
+     * Has each log sync its own files, several at once when there are many; what cannot is owed as before.
      *
      * @param helpers run that
      */

@@ -107,7 +107,12 @@ final class JournalFiles {
 
     /** Whether they have something that a log cannot sync any more, as it has failed: it has to be given that before it is opened again. */
     boolean owe(LogId id) {
-        return files.stream().anyMatch(file -> file.owes(id));
+        for (JournalFile file : files) {
+            if (file.owes(id)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A log has all that was here of it, or is gone. */

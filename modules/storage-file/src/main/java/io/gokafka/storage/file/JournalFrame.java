@@ -4,6 +4,7 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatches;
+import io.gokafka.api.storage.support.VoteCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,9 @@ import java.util.zip.CRC32C;
  * int magic, int checksum (of all that follows), int length, long pass
  * then pieces: short length and text of the log's id, long serial of the segment, long position in it, int size, the bytes
  * </pre>
+ *
+ * <p>A piece with the serial -1 is a {@link JournaledVote}. Its position is the serial of the log's last segment. Earlier versions pass it over, as
+ * no segment has that serial.
  *
  * <p>A frame begins at a page and has its pages for itself: what is synced is never written over by what follows it.
  *
@@ -34,12 +38,16 @@ final class JournalFrame {
     private static final int HEADER = PASS + Long.BYTES;
     private static final byte[] ZEROS = new byte[PAGE];
     private static final long NO_SERIAL = 0;
+    private static final long OF_A_VOTE = -1;
     private static final int PIECE_HEADER = Short.BYTES + 2 * Long.BYTES + Integer.BYTES;
 
     /** Takes the pieces of a frame. */
     interface Pieces {
         /** Bytes of a log's segment, from a position on; they are the frame's, and good for the call alone. */
         void take(LogId log, long serial, long position, ByteBuffer bytes) throws IOException;
+
+        /** A vote of a log. */
+        default void take(LogId log, JournaledVote vote) throws IOException {}
     }
 
     private final ByteBuffer buffer;
@@ -54,18 +62,16 @@ final class JournalFrame {
     }
 
     /**
-     * Reserves place for what a segment has between two positions, where batches begin and end; it has to be {@linkplain Place#fill
+     * Reserves place for what a segment has between two positions, where batches begin and end; it has to be {@linkplain Piece#fill
      * filled} before the frame is sealed.
      *
      * @return nothing when there is no room
      */
-    Optional<Place> reserve(LogId log, Segment segment, long from, long to) {
-        byte[] id = log.value().getBytes(StandardCharsets.UTF_8);
+    Optional<Piece> reserve(LogId log, Segment segment, long from, long to) {
         int size = Math.toIntExact(to - from);
-        if (buffer.remaining() < PIECE_HEADER + id.length + size) {
+        if (!beginPiece(log, size)) {
             return Optional.empty();
         }
-        buffer.putShort((short) id.length).put(id);
         int serialAt = buffer.position();
         buffer.putLong(segment.serial()).putLong(from).putInt(size);
         ByteBuffer bytes = buffer.slice(buffer.position(), size);
@@ -73,8 +79,38 @@ final class JournalFrame {
         return Optional.of(new Place(segment, from, serialAt, bytes));
     }
 
-    /** A piece that is not there yet. For one thread, which need not be that of the frame. */
-    final class Place {
+    /**
+     * Adds a vote.
+     *
+     * @return nothing when there is no room
+     */
+    Optional<Piece> add(LogId log, JournaledVote vote) {
+        byte[] bytes = VoteCodec.encode(vote.vote());
+        if (!beginPiece(log, bytes.length)) {
+            return Optional.empty();
+        }
+        buffer.putLong(OF_A_VOTE).putLong(vote.serial()).putInt(bytes.length).put(bytes);
+        return Optional.of(() -> true);
+    }
+
+    /** Writes the log's id, if there is room for a piece of so many bytes. */
+    private boolean beginPiece(LogId log, int size) {
+        byte[] id = log.value().getBytes(StandardCharsets.UTF_8);
+        boolean hasRoom = buffer.remaining() >= PIECE_HEADER + id.length + size;
+        if (hasRoom) {
+            buffer.putShort((short) id.length).put(id);
+        }
+        return hasRoom;
+    }
+
+    /** A piece that has its place in a frame. For one thread, which need not be that of the frame. */
+    interface Piece {
+        /** Brings the bytes that are still missing; says whether the piece is whole. */
+        boolean fill() throws IOException;
+    }
+
+    /** A piece of a segment that is not there yet. */
+    private final class Place implements Piece {
         private final Segment segment;
         private final long from;
         private final int serialAt;
@@ -92,7 +128,8 @@ final class JournalFrame {
          *
          * @return false when they are not those that were written: then the piece is of no segment, and a sync will tell more
          */
-        boolean fill() throws IOException {
+        @Override
+        public boolean fill() throws IOException {
             boolean filled = false;
             try {
                 segment.readBack(bytes, from);
@@ -170,11 +207,15 @@ final class JournalFrame {
             long serial = frame.getLong();
             long position = frame.getLong();
             int size = frame.getInt();
-            to.take(
-                    new LogId(new String(id, StandardCharsets.UTF_8)),
-                    serial,
-                    position,
-                    frame.slice(frame.position(), size));
+            LogId log = new LogId(new String(id, StandardCharsets.UTF_8));
+            ByteBuffer bytes = frame.slice(frame.position(), size);
+            if (serial == OF_A_VOTE) {
+                to.take(
+                        log,
+                        new JournaledVote(position, VoteCodec.decode(bytes, "a vote of " + log + " in the journal")));
+            } else {
+                to.take(log, serial, position, bytes);
+            }
             frame.position(frame.position() + size);
         }
     }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * power may have left it nowhere else. Whatever became of a log since, its segment gets the bytes that it had, or is not there any more.
  *
  * <p>Pieces are gathered by log first. In the journal's order, more logs than open files would cost a sync for each piece.
- * Many logs share one {@link BulkSync}.
+ * Many logs share one {@link BulkSync}. Votes are written back by {@link VoteReplay}.
  *
  * <p>A log whose manifest is damaged or whose segment is missing is passed over: its opening will tell.
  *
@@ -56,12 +56,24 @@ final class JournalReplay {
      */
     static void run(LogDirectories directories, LogContext.Shared shared, Predicate<LogId> wanted) throws IOException {
         JournalReplay replay = new JournalReplay(directories, shared);
-        new JournalReader().read(directories.root(), (log, serial, position, bytes) -> {
-            if (wanted.test(log)) {
-                replay.gather(log, serial, position, bytes);
+        VoteReplay votes = new VoteReplay(directories, shared.bulk());
+        new JournalReader().read(directories.root(), new JournalFrame.Pieces() {
+            @Override
+            public void take(LogId log, long serial, long position, ByteBuffer bytes) throws IOException {
+                if (wanted.test(log)) {
+                    replay.gather(log, serial, position, bytes);
+                }
+            }
+
+            @Override
+            public void take(LogId log, JournaledVote vote) {
+                if (wanted.test(log)) {
+                    votes.add(log, vote);
+                }
             }
         });
         replay.writeGathered();
+        votes.writeAll();
     }
 
     private void gather(LogId log, long serial, long position, ByteBuffer bytes) throws IOException {

@@ -2,15 +2,17 @@ package io.gokafka.storage.file;
 
 import io.gokafka.api.LogId;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a {@link Journal} that is not in use has of each log, for those who look at a stopped broker: after a loss of power it may be
  * nowhere else, until the next start writes it back.
  */
-final class JournaledEnds {
+final class JournaledEnds implements JournalFrame.Pieces {
     /**
      * Bytes of a segment that the journal has, without a gap.
      *
@@ -31,23 +33,35 @@ final class JournaledEnds {
     }
 
     private final Map<LogId, Range> ranges = new HashMap<>();
+    private final Map<LogId, JournaledVote> votes = new HashMap<>();
 
     private JournaledEnds() {}
 
     /** Reads the journal in a storage's directory. */
     static JournaledEnds read(Path directory) throws IOException {
         JournaledEnds ends = new JournaledEnds();
-        new JournalReader()
-                .read(
-                        directory,
-                        (log, serial, position, bytes) -> ends.ranges.merge(
-                                log, new Range(serial, position, position + bytes.remaining()), JournaledEnds::join));
+        new JournalReader().read(directory, ends);
         return ends;
+    }
+
+    @Override
+    public void take(LogId log, long serial, long position, ByteBuffer bytes) {
+        ranges.merge(log, new Range(serial, position, position + bytes.remaining()), JournaledEnds::join);
+    }
+
+    @Override
+    public void take(LogId log, JournaledVote vote) {
+        votes.put(log, vote);
     }
 
     private static Range join(Range before, Range next) {
         boolean goesOn = before.serial() == next.serial() && before.to() == next.from();
         return goesOn ? new Range(next.serial(), before.from(), next.to()) : next;
+    }
+
+    /** The last vote of a log of this name. */
+    Optional<JournaledVote> voteOf(LogId log) {
+        return Optional.ofNullable(votes.get(log));
     }
 
     Range of(LogId log) {

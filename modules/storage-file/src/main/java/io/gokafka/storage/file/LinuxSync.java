@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -25,12 +24,12 @@ final class LinuxSync implements FileSystemSync {
     private static final System.Logger LOG = System.getLogger(LinuxSync.class.getName());
     private static final Set<String> LOCAL = Set.of("ext4", "xfs", "btrfs");
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
-    private static final Pattern UNWRITTEN = Pattern.compile("(?:Dirty|Writeback): +(\\d{1,15}) kB");
+    private static final Pattern UNWRITTEN = Pattern.compile("Dirty: +(\\d{1,15}) kB\nWriteback: +(\\d{1,15}) kB");
 
     /** A sync also writes what other programs have left in memory. This much takes an SSD a fraction of a second. */
     private static final long MOST_UNWRITTEN_KIB = 128 << 10;
 
-    private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final long GAP_NANOS_A_CHANGE = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long LONGEST_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -76,15 +75,11 @@ final class LinuxSync implements FileSystemSync {
         return major > 5 || (major == 5 && Integer.parseInt(numbers.group(2)) >= 8);
     }
 
-    /** Whether the lines of {@code /proc/meminfo} tell of little that is still to be written. */
-    static boolean hasLittleToWrite(List<String> memory) {
-        List<Long> amounts = memory.stream()
-                .filter(line -> line.startsWith("Dirty") || line.startsWith("Writeback"))
-                .map(UNWRITTEN::matcher)
-                .filter(Matcher::matches)
-                .map(found -> Long.parseLong(found.group(1)))
-                .toList();
-        return !amounts.isEmpty() && amounts.stream().mapToLong(kib -> kib).sum() <= MOST_UNWRITTEN_KIB;
+    /** Whether the text of {@code /proc/meminfo} tells of little that is still to be written. */
+    static boolean hasLittleToWrite(String memory) {
+        Matcher amounts = UNWRITTEN.matcher(memory);
+        return amounts.find()
+                && Long.parseLong(amounts.group(1)) + Long.parseLong(amounts.group(2)) <= MOST_UNWRITTEN_KIB;
     }
 
     @Override
@@ -93,7 +88,7 @@ final class LinuxSync implements FileSystemSync {
         if (now - lookedAt >= LOOK_AGAIN_NANOS) {
             lookedAt = now;
             try {
-                isQuick = hasLittleToWrite(Files.readAllLines(Path.of("/proc/meminfo"))) && open();
+                isQuick = hasLittleToWrite(Files.readString(Path.of("/proc/meminfo"))) && open();
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.DEBUG, "logs sync their own files: {0}", e.getMessage());
                 isQuick = false;

@@ -3,6 +3,8 @@ package io.gokafka.storage.file;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.Vote;
+import io.gokafka.api.storage.VoteStore;
 import io.gokafka.api.storage.support.RollRule;
 import java.io.IOException;
 import java.util.Optional;
@@ -35,6 +37,7 @@ final class LogChanges {
     private final LogContext context;
     private final LogState state;
     private final SyncedMark syncedMark;
+    private final JournaledVoteStore votes;
     /** Fair, as a busy log would never let others have it: it is held all the time but for moments. */
     private final ReentrantLock syncing = new ReentrantLock(true);
     /** How much of which segment is durable, there or in the journal. For who holds the lock of syncs, as what follows. */
@@ -48,7 +51,8 @@ final class LogChanges {
 
     private long nextSerial;
 
-    LogChanges(LogContext context, LogState state) {
+    LogChanges(LogContext context, LogState state, FileVoteStore voteFile) {
+        this.votes = new JournaledVoteStore(voteFile, this::storeVote);
         this.context = context;
         this.state = state;
         this.syncedMark = new SyncedMark(context.directory(), context.shared().files());
@@ -59,7 +63,24 @@ final class LogChanges {
 
     /** A rewritten segment is younger than those behind it. */
     private static long youngest(LogView view) {
-        return view.segments().stream().mapToLong(Segment::serial).max().orElse(0);
+        long youngest = 0;
+        for (Segment segment : view.segments()) {
+            youngest = Math.max(youngest, segment.serial());
+        }
+        return youngest;
+    }
+
+    VoteStore votes() {
+        return votes;
+    }
+
+    private boolean storeVote(Vote vote, Runnable inFile) {
+        try {
+            JournaledVote journaled = new JournaledVote(state.view().active().serial(), vote);
+            return context.shared().journal().store(context.id(), this, journaled, inFile);
+        } catch (IOException e) {
+            throw new StorageException("cannot store the vote of log " + context.id(), e);
+        }
     }
 
     /** Runs a change; when it fails, the log has failed. */
@@ -123,11 +144,16 @@ final class LogChanges {
     }
 
     /**
-     * Makes durable in the segments what is in the journal, which needs the place.
+     * Makes durable in the log's own files what is in the journal, which needs the place.
      *
      * @return false when that cannot be, because the log has failed
      */
     boolean settle() {
+        boolean voteIsSettled = votes.settle();
+        return settleSegment() && voteIsSettled;
+    }
+
+    private boolean settleSegment() {
         if (!journaled) { // not asked under the lock, which a busy log holds nearly all the time
             return true;
         }
@@ -250,6 +276,7 @@ final class LogChanges {
 
     /** Syncs the log, marks it as cleanly closed unless it has failed, and closes its files. */
     void close() {
+        votes.close();
         syncing.lock();
         changing.lock();
         try {

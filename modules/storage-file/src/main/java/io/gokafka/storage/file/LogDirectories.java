@@ -3,6 +3,7 @@ package io.gokafka.storage.file;
 import io.gokafka.api.LogId;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -89,11 +90,16 @@ final class LogDirectories {
     /** Makes an empty log, durably. */
     Manifest create(LogId id, BulkSync syncs) throws IOException {
         Path unfinished = root.resolve(id + UNFINISHED);
-        DiskFiles.deleteTree(unfinished);
-        DiskFiles.createDirectory(unfinished);
+        try {
+            DiskFiles.createDirectory(unfinished);
+        } catch (FileAlreadyExistsException ofAFailedCreation) {
+            DiskFiles.deleteTree(unfinished);
+            DiskFiles.createDirectory(unfinished);
+        }
         Manifest manifest =
                 LogRecovery.create(unfinished, ThreadLocalRandom.current().nextLong(1, FIRST_SERIALS), syncs);
-        rename(unfinished, of(id));
+        Files.move(unfinished, of(id), StandardCopyOption.ATOMIC_MOVE);
+        syncs.durably(() -> {}, names::run);
         return manifest;
     }
 

@@ -9,7 +9,7 @@
  * &lt;log id&gt;/&lt;offset&gt;-&lt;index&gt;-&lt;serial&gt;.index  its sparse index; can be made again from the segment
  * &lt;log id&gt;/synced                       how much of the last segment is surely on disk
  * &lt;log id&gt;/vote, &lt;log id&gt;/snapshot      replaced atomically; a vote of the same length within its one sector
- * journal~1, journal~2                 the ends of segments that were synced together and not yet in the segments
+ * journal~1, journal~2                 votes and ends of segments that were synced together, and not yet in their own files
  * </pre>
  *
  * <p>Only the last segment is ever written to, and bytes of a segment are never overwritten by others: a truncation continues

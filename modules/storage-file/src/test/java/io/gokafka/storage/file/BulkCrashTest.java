@@ -83,7 +83,7 @@ class BulkCrashTest extends PowerLossContract {
                 for (Path inside : DiskFiles.list(path)) {
                     sync(inside);
                 }
-            } else if (path.getFileName().toString().matches(isStarting ? ".*\\.log" : "(vote|manifest).*")) {
+            } else if (path.getFileName().toString().matches(isStarting ? ".*\\.log|vote" : "(vote|manifest).*")) {
                 try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
                     file.force(true);
                 }

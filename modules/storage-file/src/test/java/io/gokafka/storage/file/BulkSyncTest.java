@@ -151,9 +151,9 @@ class BulkSyncTest {
 
     @Test
     void whatOthersHaveLeftToWriteCounts() {
-        assertTrue(LinuxSync.hasLittleToWrite(List.of("Cached:  9000000 kB", "Dirty:   1204 kB", "Writeback:  0 kB")));
-        assertFalse(LinuxSync.hasLittleToWrite(List.of("Dirty:   100000 kB", "Writeback:  100000 kB")));
-        assertFalse(LinuxSync.hasLittleToWrite(List.of("Cached:  1 kB")));
+        assertTrue(LinuxSync.hasLittleToWrite("Cached:  9000000 kB\nDirty:   1204 kB\nWriteback:  0 kB\n"));
+        assertFalse(LinuxSync.hasLittleToWrite("Dirty:   100000 kB\nWriteback:  100000 kB\n"));
+        assertFalse(LinuxSync.hasLittleToWrite("Cached:  1 kB\n"));
     }
 
     @Test
