@@ -70,7 +70,7 @@ public record RaftSettings(
                     "400ms",
                     Duration.ofMillis(20),
                     Duration.ofSeconds(30),
-                    "How long an election waits for votes before it is tried again.");
+                    "How long an election waits for votes before it is tried again; four times as long while many partitions elect.");
             rebalanceLeaders = ConfigKey.flag(
                     prefix + "rebalance-leaders",
                     true,

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.jgroups.Address;
 import org.jgroups.View;
-import org.jgroups.fork.ForkChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +37,6 @@ final class GroupLink implements GroupTransport, GroupPort {
     private final GroupRaft raft;
     private final RaftReplica replica;
     private @Nullable MainChannel main;
-    private @Nullable ForkChannel fork;
     private boolean closed;
 
     /** Opens the replica; it is on its own until it is connected. */
@@ -63,8 +61,8 @@ final class GroupLink implements GroupTransport, GroupPort {
             return;
         }
         try {
+            channel.fork(group.value(), subView, election, raft);
             main = channel;
-            fork = channel.fork(group.value(), subView, election, raft);
         } catch (Exception e) {
             LOG.log(System.Logger.Level.ERROR, "group " + group + " cannot be connected", e);
             replica.fail(e);
@@ -74,12 +72,8 @@ final class GroupLink implements GroupTransport, GroupPort {
     private synchronized void disconnect() {
         closed = true;
         if (main != null) {
-            main.forget(subView);
-        }
-        ForkChannel connected = fork;
-        fork = null;
-        if (connected != null) {
-            connected.close();
+            main.forget(group.value());
+            main = null;
         }
     }
 

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -40,8 +40,8 @@ final class JGroupsConsensus implements Consensus {
     private final JGroupsSettings settings;
     private final MainChannel channel;
     private final ScheduledThreadPoolExecutor timer;
-    private final ExecutorService executor = Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().name("consensus-", 0).factory());
+    private final ThreadFactory threads = Thread.ofVirtual().name("consensus").factory();
+    private final Executor executor = task -> threads.newThread(task).start();
     private final CatchUpBudget catchUp = new CatchUpBudget(CatchUpBudget.BYTES);
     private final Map<LogId, RaftReplica> groups = new ConcurrentHashMap<>();
     private volatile boolean closed;
@@ -86,7 +86,8 @@ final class JGroupsConsensus implements Consensus {
                 executor,
                 Runnable::run,
                 executor,
-                catchUp);
+                catchUp,
+                channel.electionRate());
         GroupLink link;
         synchronized (groups) {
             if (closed || groups.containsKey(spec.id())) {
@@ -98,7 +99,7 @@ final class JGroupsConsensus implements Consensus {
             link = new GroupLink(env, () -> groups.remove(spec.id()));
             groups.put(spec.id(), link.replica());
         }
-        var _ = channel.joined().thenRunAsync(() -> link.connect(channel), executor);
+        var _ = channel.joined().thenRun(() -> link.connect(channel));
         return link.replica();
     }
 

@@ -5,10 +5,10 @@ import io.gokafka.api.record.ControlBatch;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 
 /**
  * The first entry of a term: a control batch whose value is the voters of that term, the preferred leader first, as text
@@ -20,9 +20,12 @@ public final class VotersValue {
 
     /** Makes the entry. */
     public static RecordBatch toBatch(List<BrokerId> voters, boolean changed, long timestamp) {
-        String value = voters.stream().map(BrokerId::value).collect(Collectors.joining(","));
+        StringJoiner value = new StringJoiner(",");
+        for (BrokerId voter : voters) {
+            value.add(voter.value());
+        }
         ControlBatch.Type type = changed ? ControlBatch.Type.VOTERS : ControlBatch.Type.LEADER_CHANGE;
-        return new ControlBatch(type, value.getBytes(StandardCharsets.UTF_8)).toBatch(timestamp);
+        return new ControlBatch(type, value.toString().getBytes(StandardCharsets.UTF_8)).toBatch(timestamp);
     }
 
     /** The voters in an entry; empty when it is another entry. */
@@ -39,7 +42,11 @@ public final class VotersValue {
 
     private static List<BrokerId> parse(String value) {
         try {
-            return Arrays.stream(value.split(",")).map(BrokerId::new).toList();
+            List<BrokerId> voters = new ArrayList<>();
+            for (String name : value.split(",")) {
+                voters.add(new BrokerId(name));
+            }
+            return List.copyOf(voters);
         } catch (IllegalArgumentException e) {
             throw new InvalidBatchException("the first entry of a term has the voters '" + value + "'");
         }

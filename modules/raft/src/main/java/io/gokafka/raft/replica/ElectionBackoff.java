@@ -3,6 +3,7 @@ package io.gokafka.raft.replica;
 import io.gokafka.api.BrokerId;
 import java.time.Duration;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,21 +16,21 @@ import org.jspecify.annotations.Nullable;
 final class ElectionBackoff {
     private static final int MOST_DOUBLINGS = 2;
 
-    private final long first;
+    private final Supplier<Duration> first;
     private @Nullable BrokerId organizer;
     private long until;
     private int inVain;
     private boolean gaveWay;
 
     /** Waits at first for so long. */
-    ElectionBackoff(Duration first) {
-        this.first = first.toNanos();
+    ElectionBackoff(Supplier<Duration> first) {
+        this.first = first;
     }
 
     /** Another replica has this one's vote, or is the one to lead. */
     void await(BrokerId holder, long now) {
         organizer = holder;
-        until = now + (first << Math.min(inVain, MOST_DOUBLINGS));
+        until = now + (first.get().toNanos() << Math.min(inVain, MOST_DOUBLINGS));
         inVain++;
     }
 
@@ -43,7 +44,7 @@ final class ElectionBackoff {
         }
         gaveWay = true;
         organizer = asking;
-        until = now + first;
+        until = now + first.get().toNanos();
         return true;
     }
 

@@ -49,6 +49,16 @@ record ElectionRound(
                 && responses.values().stream().allMatch(b -> b.verdict() == Verdict.GRANTED);
     }
 
+    /** A leader that one of the voters can reach. */
+    Optional<BrokerId> knownLeader() {
+        for (RaftMessage.VoteResponse response : responses.values()) {
+            if (response.verdict() == Verdict.LED) {
+                return response.leader();
+            }
+        }
+        return Optional.empty();
+    }
+
     Map<BrokerId, VoteRules.Answer> answers() {
         return answers(responses);
     }

@@ -21,19 +21,11 @@ import org.jspecify.annotations.Nullable;
  * as there is no leader and a majority is in reach. For the group's thread.
  */
 final class Elections {
-    private static final Duration GRACE = Duration.ofMillis(20);
-    private static final Duration SOON = Duration.ofMillis(30);
     private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
-    private static final int RETRY_MS = 100;
-    private static final int RANK_MS = 250;
-    /** While another's election is waited for. */
-    private static final long LOOK_AGAIN_NANOS = 500_000_000L;
-
-    private static final long FIRST_VOTE_NANOS = 2_000_000_000L;
 
     private final GroupContext context;
     private final RoleChanges roles;
-    private final long openedAt;
+    private final ElectionTimeouts timeouts;
     private final ElectionBackoff backoff;
     private final Alarm nextTry;
     private final LeaderSearch search;
@@ -50,8 +42,8 @@ final class Elections {
         this.roles = roles;
         this.nextTry = new Alarm(context);
         this.search = new LeaderSearch(context, roles);
-        this.openedAt = context.now();
-        this.backoff = new ElectionBackoff(context.settings().voteTimeout().multipliedBy(2));
+        this.timeouts = new ElectionTimeouts(context);
+        this.backoff = new ElectionBackoff(timeouts::otherElection);
     }
 
     LeaderSearch search() {
@@ -101,11 +93,12 @@ final class Elections {
     /** Asks those who have not answered. */
     private void ask(ElectionRound asking) {
         asking.times().incrementAndGet();
-        asking.asked().stream()
-                .filter(voter -> !asking.responses().containsKey(voter))
-                .forEach(voter ->
-                        context.transport().send(voter, new RaftMessage.VoteRequest(asking.term(), asking.kind())));
-        concludeAfter(context.settings().voteTimeout(), asking);
+        for (BrokerId voter : asking.asked()) {
+            if (!asking.responses().containsKey(voter)) {
+                context.transport().send(voter, new RaftMessage.VoteRequest(asking.term(), asking.kind()));
+            }
+        }
+        concludeAfter(timeouts.answers(), asking);
     }
 
     @SuppressWarnings("ReferenceEquality") // whether it is still the round
@@ -195,6 +188,7 @@ final class Elections {
             roles.voteGiven(organizer);
             termState.vote(term, organizer);
             mayBeNamedIn = term;
+            context.countElectionEvent();
             if (!organizer.equals(context.self())) {
                 endProbe();
                 backoff.await(organizer, context.now());
@@ -238,15 +232,12 @@ final class Elections {
 
     private void concludeProbe(ElectionRound probe, boolean overdue) {
         List<BrokerId> voters = context.logState().voters();
-        Optional<BrokerId> leader = probe.responses().values().stream()
-                .filter(b -> b.verdict() == Verdict.LED)
-                .findFirst()
-                .flatMap(RaftMessage.VoteResponse::leader);
+        Optional<BrokerId> leader = probe.knownLeader();
         Optional<Kind> next = VoteRules.afterProbe(voters, probe.answers());
         if (leader.isPresent()) {
             round = null;
             search.askLeader(leader.get());
-            context.after(SOON, this::organize); // when the view there still shows a leader that is gone
+            context.after(timeouts.soon(), this::organize); // when the view there still shows a leader that is gone
         } else if (next.filter(k -> k == Kind.FIRST_VOTE && !allVotersAnswered(probe))
                         .isPresent()
                 && isYoung()) {
@@ -258,7 +249,7 @@ final class Elections {
         } else if (next.isPresent() && (probe.complete() || overdue)) {
             begin(next.get(), Math.max(context.termState().term(), highestTerm) + 1, Optional.empty());
         } else if (next.filter(k -> k == Kind.VOTE).isPresent()) {
-            concludeAfter(GRACE, probe);
+            concludeAfter(timeouts.grace(), probe);
         } else if (probe.complete() || overdue) {
             giveUpUnlessOpening(probe);
         }
@@ -269,7 +260,7 @@ final class Elections {
         boolean allWereAsked =
                 probe.asked().size() == context.logState().voters().size() - 1;
         if (mayBeOpening() && allWereAsked && !probe.complete()) {
-            concludeAfter(Duration.ofNanos(openedAt + FIRST_VOTE_NANOS - context.now()), probe);
+            concludeAfter(timeouts.nextLookAtVoters(), probe);
         } else {
             giveUp();
         }
@@ -284,7 +275,7 @@ final class Elections {
     }
 
     private boolean isYoung() {
-        return context.now() - openedAt < FIRST_VOTE_NANOS;
+        return timeouts.leftForAllVoters().isPositive();
     }
 
     private void concludeVote(ElectionRound vote, boolean overdue) {
@@ -298,16 +289,22 @@ final class Elections {
         Optional<BrokerId> leader = vote.wished().isPresent()
                 ? VoteRules.leader(answers, vote.wished().get())
                 : VoteRules.leader(answers);
-        if (leader.isPresent() && (vote.complete() || overdue)) {
+        if (leader.isPresent() && (vote.complete() || overdue || isBestOfNewGroup(vote, leader.get()))) {
             round = null;
             announce(leader.get(), vote.term());
         } else if (leader.isPresent() && !vote.awaitsWished()) {
-            concludeAfter(GRACE, vote);
+            concludeAfter(timeouts.grace(), vote);
         } else if (overdue && vote.isWorthAsking()) {
             ask(vote);
         } else if (vote.complete() || overdue) {
             giveUp();
         }
+    }
+
+    /** No answer that is still to come can name a better leader: all logs are empty, and this one is the preferred voter. */
+    private boolean isBestOfNewGroup(ElectionRound vote, BrokerId leader) {
+        return vote.kind() == Kind.FIRST_VOTE
+                && leader.equals(context.logState().voters().getFirst());
     }
 
     private void announce(BrokerId leader, long term) {
@@ -347,8 +344,7 @@ final class Elections {
             return;
         }
         int rank = Math.max(0, context.peers().reachableVoters().indexOf(context.self()));
-        Duration turn = Duration.ofMillis(RETRY_MS + rank * RANK_MS)
-                .plusNanos(Math.min(backoff.left(context.now()), LOOK_AGAIN_NANOS));
+        Duration turn = timeouts.turn(rank, backoff.left(context.now()));
         nextTry.set(context.mayElect() ? turn : ASK_AGAIN, this::retry);
     }
 

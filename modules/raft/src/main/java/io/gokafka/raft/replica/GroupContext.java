@@ -94,6 +94,11 @@ record GroupContext(
         return options.timers().wallMillis();
     }
 
+    /** See {@link ElectionRate#count}. */
+    void countElectionEvent() {
+        options.electionRate().count(now());
+    }
+
     /** Runs something later on the group's thread. */
     void after(Duration delay, Runnable task) {
         options.timers().after(delay, () -> mailbox.post(task));

@@ -60,11 +60,10 @@ final class LeaderConfirmation {
      * answer at once, and its answer would have it asked again.
      */
     boolean ask(long commit) {
-        long since = others.stream()
-                .filter(p -> p.mode() == Progress.Mode.STREAM && !p.voting() && !isEnoughFor(p))
-                .mapToLong(Progress::joinedSeq)
-                .max()
-                .orElse(0);
+        long since = latestUnconfirmed();
+        if (since == 0) {
+            return false;
+        }
         List<Progress> silent = others.stream().filter(p -> isSilent(p, since)).toList();
         if (!silent.isEmpty()) {
             lastAsked = replicator.nextSeq();
@@ -72,6 +71,17 @@ final class LeaderConfirmation {
             context.ticker().soon();
         }
         return !silent.isEmpty();
+    }
+
+    /** The first message to the blank replica that came last and is not confirmed; 0 when there is none. */
+    private long latestUnconfirmed() {
+        long since = 0;
+        for (Progress replica : others) {
+            if (replica.mode() == Progress.Mode.STREAM && !replica.voting() && !isEnoughFor(replica)) {
+                since = Math.max(since, replica.joinedSeq());
+            }
+        }
+        return since;
     }
 
     private boolean isSilent(Progress replica, long since) {

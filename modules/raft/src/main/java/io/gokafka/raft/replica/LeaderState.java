@@ -139,7 +139,8 @@ final class LeaderState {
      * joined, that nobody else leads: what it is told is what it must have to count again.
      */
     long commitToShow(Progress to) {
-        return to.voting() || confirmation.isEnoughFor(to) ? commitToShow() : 0;
+        long commit = commitToShow();
+        return commit == 0 || to.voting() || confirmation.isEnoughFor(to) ? commit : 0;
     }
 
     /** Appends what has been proposed, and sends what can be sent. */
@@ -276,10 +277,11 @@ final class LeaderState {
     /** Repeats what seems lost; says whether it has to look again. */
     boolean tick() {
         boolean busy = false;
-        others.values().stream()
-                .filter(p -> p.isSilent(context.now()) && !logState.voters().contains(p.replica()))
-                .forEach(p -> letGo(p.replica()));
         for (Progress progress : others.values()) {
+            if (progress.isSilent(context.now()) && !logState.voters().contains(progress.replica())) {
+                letGo(progress.replica());
+                continue;
+            }
             if (progress.isOverdue(context.now())) {
                 progress.probeFrom(progress.mode() == Progress.Mode.STREAM ? progress.match() + 1 : progress.next());
             }

@@ -35,17 +35,24 @@ final class Peers {
 
     /** Replaces what is in reach; returns the replicas that were not there before, or as another incarnation. */
     List<BrokerId> update(Map<BrokerId, Object> now) {
-        List<BrokerId> joined = now.keySet().stream()
-                .filter(b -> !b.equals(self) && !Objects.equals(now.get(b), incarnations.get(b)))
-                .toList();
-        gone = incarnations.keySet().stream()
-                .filter(b -> !b.equals(self) && !Objects.equals(now.get(b), incarnations.get(b)))
-                .toList();
+        List<BrokerId> joined = onlyIn(now, incarnations);
+        gone = onlyIn(incarnations, now);
         incarnations = now;
         if (leader != null && leaderIncarnation == null) {
             leaderIncarnation = now.get(leader); // it was followed before it was seen
         }
         return joined;
+    }
+
+    /** The other replicas whose incarnation is in one view and not in the other. No stream: all groups run this when a broker dies. */
+    private List<BrokerId> onlyIn(Map<BrokerId, Object> view, Map<BrokerId, Object> other) {
+        List<BrokerId> only = new ArrayList<>();
+        for (BrokerId replica : view.keySet()) {
+            if (!replica.equals(self) && !Objects.equals(view.get(replica), other.get(replica))) {
+                only.add(replica);
+            }
+        }
+        return only;
     }
 
     /** Who left, or came anew, with the last update. */
@@ -55,13 +62,19 @@ final class Peers {
 
     /** The other replicas that can be reached. */
     List<BrokerId> others() {
-        return incarnations.keySet().stream().filter(b -> !b.equals(self)).toList();
+        List<BrokerId> others = new ArrayList<>(incarnations.keySet());
+        others.remove(self);
+        return others;
     }
 
     /** The voters that can be reached, in the order of preference; this replica, if it is one, can. */
     List<BrokerId> reachableVoters() {
-        List<BrokerId> reachable = new ArrayList<>(logState.voters()); // no stream: each step of an election asks
-        reachable.removeIf(b -> !b.equals(self) && !incarnations.containsKey(b));
+        List<BrokerId> reachable = new ArrayList<>(); // no stream: each step of an election asks
+        for (BrokerId voter : logState.voters()) {
+            if (incarnations.containsKey(voter) || voter.equals(self)) {
+                reachable.add(voter);
+            }
+        }
         return reachable;
     }
 
@@ -97,6 +110,9 @@ final class Peers {
 
     /** Former voters are still to be told that they are none. */
     void votersMayHaveChanged() {
+        if (extras.isEmpty() && shown.equals(logState.voters())) {
+            return; // as after nearly every append
+        }
         extras.addAll(shown);
         show();
     }

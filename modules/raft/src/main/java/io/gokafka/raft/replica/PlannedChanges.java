@@ -183,7 +183,9 @@ final class PlannedChanges {
         } else if (ended != null) {
             ended.done().completeExceptionally(new ConsensusException.Refused(leader + " leads instead", null));
         }
-        endChange(new ConsensusException.NotLeader(Optional.of(leader)));
+        if (change != null) {
+            endChange(new ConsensusException.NotLeader(Optional.of(leader)));
+        }
     }
 
     /** The new term came to nothing. */

@@ -30,6 +30,7 @@ final class RaftGroup implements RoleChanges {
      */
     RaftGroup(ReplicaOptions options, Mailbox mailbox, GroupTransport transport, Runnable publish) {
         context = GroupContext.open(options, mailbox, transport, this::tick, publish);
+        context.countElectionEvent();
         elections = new Elections(context, this);
         plannedChanges = new PlannedChanges(context, this);
         uncleanElection = new UncleanElection(context, this, elections);
@@ -176,16 +177,13 @@ final class RaftGroup implements RoleChanges {
 
     @Override
     public void leaderGone(BrokerId gone) {
+        context.countElectionEvent();
         following = null;
         context.termState().forgetLeader();
         context.peers().follow(null);
         reportRole();
-        boolean first = context.peers().reachableVoters().stream()
-                .filter(v -> !v.equals(gone))
-                .findFirst()
-                .filter(context.self()::equals)
-                .isPresent();
-        if (first) {
+        List<BrokerId> left = context.peers().reachableVoters();
+        if (left.indexOf(context.self()) == (left.indexOf(gone) == 0 ? 1 : 0)) {
             elections.organize();
         }
         elections.retryLater();
@@ -224,11 +222,9 @@ final class RaftGroup implements RoleChanges {
 
     /** The broker learns what is known to be committed: in an idle group nothing else would tell it. */
     void opened() {
-        if (context.logState().commit() > 0) {
-            context.options()
-                    .listener()
-                    .onCommit(context.logState().commit(), context.logState().highWatermark());
-        }
+        context.options()
+                .listener()
+                .onCommit(context.logState().commit(), context.logState().highWatermark());
     }
 
     @Override
@@ -263,9 +259,20 @@ final class RaftGroup implements RoleChanges {
                 : new Role.Learner(context.termState().term(), leader);
     }
 
+    /** Whether a role is {@link #currentRole}. This runs after each batch, and the generated {@code equals} of records is slow in a young broker. */
+    private boolean isCurrent(Role reported) {
+        if (leading != null) {
+            return reported instanceof Role.Leader && reported.term() == leading.term();
+        }
+        boolean isSameKind = context.isVoter() ? reported instanceof Role.Follower : reported instanceof Role.Learner;
+        return isSameKind
+                && reported.term() == context.termState().term()
+                && reported.leader().equals(liveLeader());
+    }
+
     private void reportRole() {
-        Role now = suspended ? role : currentRole();
-        if (!now.equals(role)) {
+        if (!suspended && !isCurrent(role)) {
+            Role now = currentRole();
             role = now;
             context.publish().run();
             context.options().listener().onRole(now);

@@ -34,7 +34,18 @@ public final class RaftReplica implements ReplicaGroup {
             List<BrokerId> voters,
             long commit,
             long highWatermark,
-            @Nullable LeaderState leading) {}
+            @Nullable LeaderState leading) {
+        /** Runs after each batch. The group replaces its role and its voters when they change, so they need not be compared. */
+        @SuppressWarnings("ReferenceEquality")
+        boolean isOf(RaftGroup group) {
+            LogState log = group.context().logState();
+            return role == group.role()
+                    && voters == log.voters()
+                    && commit == log.commit()
+                    && highWatermark == log.highWatermark()
+                    && leading == group.leading();
+        }
+    }
 
     private final ReplicaOptions options;
     private final Runnable onEnd;
@@ -66,7 +77,9 @@ public final class RaftReplica implements ReplicaGroup {
         retention = new Retention(context);
         budget = new ByteBudget(options.settings().maxInFlight());
         published = current();
-        mailbox.post(group::opened);
+        if (published.commit() > 0) {
+            mailbox.post(group::opened);
+        }
     }
 
     /** A message has arrived. */
@@ -253,7 +266,7 @@ public final class RaftReplica implements ReplicaGroup {
 
     private void afterBatch() {
         group.flush();
-        if (!current().equals(published)) {
+        if (!published.isOf(group)) {
             publish();
         }
     }

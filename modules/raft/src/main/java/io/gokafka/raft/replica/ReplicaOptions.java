@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
  * @param syncs runs syncs of the log when the group's thread has let go of the group: at once, on that thread, if it likes
  * @param reads runs reads for replicas that are behind
  * @param catchUp how much of what they read may be under way; shared by all groups of a broker
+ * @param electionRate shared by all groups of a broker
  */
 public record ReplicaOptions(
         BrokerId self,
@@ -34,4 +35,5 @@ public record ReplicaOptions(
         Executor executor,
         Executor syncs,
         Executor reads,
-        CatchUpBudget catchUp) {}
+        CatchUpBudget catchUp,
+        ElectionRate electionRate) {}

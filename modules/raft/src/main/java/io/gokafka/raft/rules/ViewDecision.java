@@ -59,12 +59,22 @@ public enum ViewDecision {
         return newFirst && !judge.leads() && judge.leader().isEmpty() && now.size() >= Quorum.size(judge.voters());
     }
 
-    private static long votersIn(List<Member> view, Judge judge) {
-        return view.stream().filter(m -> judge.voters().contains(m.broker())).count();
+    /** No streams here: all groups of a broker judge each view. */
+    private static int votersIn(List<Member> view, Judge judge) {
+        int voters = 0;
+        for (Member member : view) {
+            voters += judge.voters().contains(member.broker()) ? 1 : 0;
+        }
+        return voters;
     }
 
     private static boolean contains(List<Member> view, Object incarnation) {
-        return view.stream().anyMatch(m -> m.incarnation().equals(incarnation));
+        for (Member member : view) {
+            if (member.incarnation().equals(incarnation)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isFirst(List<Member> view, Judge judge) {

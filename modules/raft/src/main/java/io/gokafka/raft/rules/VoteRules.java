@@ -1,8 +1,8 @@
 package io.gokafka.raft.rules;
 
 import io.gokafka.api.BrokerId;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,10 +103,14 @@ public final class VoteRules {
      * @return the kind of vote to ask for; nothing when it would be in vain
      */
     public static Optional<Kind> afterProbe(List<BrokerId> voters, Map<BrokerId, Answer> answers) {
-        Map<BrokerId, Answer> ofVoters = new HashMap<>(answers);
-        ofVoters.keySet().retainAll(voters);
-        if (ofVoters.values().stream().anyMatch(a -> a.verdict() == Verdict.LED)) {
-            return Optional.empty();
+        List<Answer> ofVoters = new ArrayList<>(voters.size());
+        for (BrokerId voter : voters) {
+            Answer answer = answers.get(voter);
+            if (answer != null && answer.verdict() == Verdict.LED) {
+                return Optional.empty();
+            } else if (answer != null) {
+                ofVoters.add(answer);
+            }
         }
         if (leader(answers).isPresent()) {
             return Optional.of(Kind.VOTE);
@@ -119,11 +123,13 @@ public final class VoteRules {
      * have answered and none has an entry (some remember a first election that came to nothing). A voter that lost its disk
      * looks like a new one; as long as only a minority did, someone in either case has entries and says so.
      */
-    private static boolean isNew(List<BrokerId> voters, Map<BrokerId, Answer> answers) {
-        boolean nobodyRemembers = Quorum.isMajority(voters, answers::containsKey)
-                && answers.values().stream().allMatch(Answer::isBlankAndEmpty);
-        boolean nobodyHasEntries = answers.keySet().containsAll(voters)
-                && answers.values().stream().allMatch(Answer::isEmpty);
+    private static boolean isNew(List<BrokerId> voters, List<Answer> ofVoters) {
+        boolean nobodyRemembers = ofVoters.size() >= Quorum.size(voters);
+        boolean nobodyHasEntries = ofVoters.size() == voters.size();
+        for (Answer answer : ofVoters) {
+            nobodyRemembers &= answer.isBlankAndEmpty();
+            nobodyHasEntries &= answer.isEmpty();
+        }
         return nobodyRemembers || nobodyHasEntries;
     }
 
@@ -136,18 +142,33 @@ public final class VoteRules {
      * @return the leader; nothing without a majority
      */
     public static Optional<BrokerId> leader(Map<BrokerId, Answer> answers) {
-        Map<BrokerId, Answer> votes = new TreeMap<>(answers);
-        votes.values().removeIf(a -> a.verdict() != Verdict.GRANTED);
-        Optional<Answer> best = votes.values().stream().max(Comparator.comparing(Answer::end));
-        if (best.isEmpty() || !Quorum.isMajority(best.get().voters(), votes::containsKey)) {
+        Map<BrokerId, Answer> votes = new TreeMap<>();
+        for (Map.Entry<BrokerId, Answer> answer : answers.entrySet()) {
+            if (answer.getValue().verdict() == Verdict.GRANTED) {
+                votes.put(answer.getKey(), answer.getValue());
+            }
+        }
+        Answer best = null;
+        for (Answer vote : votes.values()) { // no streams here: thousands of groups elect before this code is compiled
+            best = best == null || vote.end().compareTo(best.end()) > 0 ? vote : best;
+        }
+        if (best == null || !Quorum.isMajority(best.voters(), votes::containsKey)) {
             return Optional.empty();
         }
-        votes.values().removeIf(a -> !a.end().equals(best.get().end()));
-        return best.get().voters().stream()
-                .filter(votes::containsKey)
-                .findFirst()
-                // a leader that was removing itself may be the only one that has that entry (dissertation, 4.2.2)
-                .or(() -> votes.keySet().stream().findFirst());
+        LogEnd end = best.end();
+        // A leader that was removing itself may be the only one that has that entry (dissertation, 4.2.2).
+        return firstAt(end, best.voters(), votes).or(() -> firstAt(end, votes.keySet(), votes));
+    }
+
+    private static Optional<BrokerId> firstAt(
+            LogEnd end, Collection<BrokerId> candidates, Map<BrokerId, Answer> votes) {
+        for (BrokerId candidate : candidates) {
+            Answer vote = votes.get(candidate);
+            if (vote != null && vote.end().compareTo(end) == 0) {
+                return Optional.of(candidate);
+            }
+        }
+        return Optional.empty();
     }
 
     /** As {@link #leader}, but with a wish that is granted when no vote speaks against it. */

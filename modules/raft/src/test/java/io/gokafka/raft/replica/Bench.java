@@ -139,7 +139,8 @@ final class Bench implements GroupTransport, Timers {
                 work::add,
                 work::add,
                 work::add,
-                catchUp);
+                catchUp,
+                new ElectionRate(now));
         replica = Optional.of(new RaftReplica(options, this, () -> {}));
         return this;
     }

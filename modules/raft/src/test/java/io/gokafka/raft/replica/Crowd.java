@@ -21,6 +21,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,7 +37,6 @@ import java.util.Set;
 final class Crowd {
     static final List<BrokerId> BROKERS = List.of(new BrokerId("a"), new BrokerId("b"), new BrokerId("c"));
     private static final long CORES = 2;
-    private static final long TASK_NANOS = 20_000;
     private static final long LATENCY_NANOS = 100_000;
 
     private record Event(long at, long order, Runnable task) implements Comparable<Event> {
@@ -49,16 +49,23 @@ final class Crowd {
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final Set<BrokerId> up = new LinkedHashSet<>(BROKERS);
     private final List<Map<BrokerId, Seat>> groups = new ArrayList<>();
+    private final Map<BrokerId, ElectionRate> rates = new HashMap<>();
     private final long syncNanos;
+    private final long taskNanos;
     private long now;
     private long order;
     private long busyUntil;
     private long diskFreeAt;
     private int votes;
+    private int questions;
 
-    /** With a disk that needs so long for what many write at the same time. */
-    Crowd(Duration sync) {
+    /**
+     * @param sync what the disk needs for all that many write at the same time
+     * @param task what a core needs each time that a group is woken
+     */
+    Crowd(Duration sync, Duration task) {
         syncNanos = sync.toNanos();
+        taskNanos = task.toNanos();
     }
 
     /** Creates groups; each broker opens them one after the other, some brokers more quickly than others. */
@@ -120,6 +127,13 @@ final class Crowd {
         return taken;
     }
 
+    /** How many requests for votes and pre-votes were sent since this was last asked. */
+    int takeQuestions() {
+        int taken = questions;
+        questions = 0;
+        return taken;
+    }
+
     private long led() {
         return groups.stream()
                 .filter(group -> group.values().stream().anyMatch(Seat::leads))
@@ -132,7 +146,7 @@ final class Crowd {
 
     /** When something ends that begins now and needs a group. */
     private long compute() {
-        busyUntil = Math.max(busyUntil, now) + TASK_NANOS / CORES;
+        busyUntil = Math.max(busyUntil, now) + taskNanos / CORES;
         return busyUntil;
     }
 
@@ -175,7 +189,8 @@ final class Crowd {
                     this::execute,
                     task -> at(sync(), task),
                     this::execute,
-                    new CatchUpBudget(CatchUpBudget.BYTES));
+                    new CatchUpBudget(CatchUpBudget.BYTES),
+                    rates.computeIfAbsent(self, _ -> new ElectionRate(now)));
             replica = new RaftReplica(options, this, () -> {});
             look();
         }
@@ -215,6 +230,7 @@ final class Crowd {
 
         @Override
         public void send(BrokerId to, RaftMessage message, byte[] payload, int offset, int length) {
+            questions += message instanceof RaftMessage.VoteRequest ? 1 : 0;
             byte[] copy = new byte[length];
             System.arraycopy(payload, offset, copy, 0, length);
             at(

@@ -12,6 +12,7 @@ import io.gokafka.api.storage.Vote;
 import io.gokafka.microbenchmarks.Stored;
 import io.gokafka.raft.RaftSettings;
 import io.gokafka.raft.replica.CatchUpBudget;
+import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.GroupTransport;
 import io.gokafka.raft.replica.RaftReplica;
 import io.gokafka.raft.replica.ReplicaOptions;
@@ -41,7 +42,8 @@ record Member(BrokerId id, Stored stored, RaftReplica replica) implements AutoCl
                 executor,
                 Runnable::run,
                 executor,
-                new CatchUpBudget(CatchUpBudget.BYTES));
+                new CatchUpBudget(CatchUpBudget.BYTES),
+                new ElectionRate(new Untimed().nanos()));
         return new Member(id, stored, new RaftReplica(env, wire, () -> {}));
     }
 

@@ -26,6 +26,7 @@ import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.partition.Room;
 import io.gokafka.raft.replica.CatchUpBudget;
+import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.RaftReplica;
 import io.gokafka.raft.replica.ReplicaOptions;
 import io.gokafka.raft.replica.Timers;
@@ -156,7 +157,8 @@ public final class Life implements Consensus, Timers {
                 process::group,
                 task -> process.disk(storage.log(), task),
                 task -> process.disk(storage.log(), task),
-                new CatchUpBudget(2 * world.scenario().consensus().maxMessage())); // so that it runs out
+                new CatchUpBudget(2 * world.scenario().consensus().maxMessage()), // so that it runs out
+                new ElectionRate(nanos()));
         return link.open(new RaftReplica(env, link, () -> {}));
     }
 

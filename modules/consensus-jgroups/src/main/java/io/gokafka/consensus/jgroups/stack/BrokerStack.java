@@ -4,10 +4,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.consensus.jgroups.JGroupsSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import org.jgroups.Message;
-import org.jgroups.fork.UnknownForkHandler;
 import org.jgroups.protocols.FD_ALL3;
-import org.jgroups.protocols.FORK;
 import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
@@ -15,7 +12,6 @@ import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
 import org.jgroups.stack.Protocol;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The protocols of a broker's channel, and how they are set. All brokers of a cluster, of this version and of others, have the same ones,
@@ -36,8 +32,6 @@ final class BrokerStack {
 
     static Protocol[] protocols(QuietTcp transport, PeerDiscovery discovery, JGroupsSettings settings) {
         long failureMs = settings.failureTimeout().toMillis();
-        FORK fork = new OnceFork();
-        fork.setUnknownForkHandler(new Ignore());
         return new Protocol[] {
             transport,
             discovery,
@@ -57,7 +51,7 @@ final class BrokerStack {
                     .printPhysicalAddress(false)
                     .logViewWarnings(false),
             new LossyFragments(settings.raft().maxMessage() + HEADERS, settings.maxFrame()),
-            fork
+            new GroupForks()
         };
     }
 
@@ -77,18 +71,5 @@ final class BrokerStack {
         tcp.setBufferedInputStreamSize(READ_AT_ONCE);
         tcp.setSocketFactory(new PeerSockets(settings.security()));
         return tcp;
-    }
-
-    /** Groups that are not open here are not open yet, or not any more: both are normal. */
-    private static final class Ignore implements UnknownForkHandler {
-        @Override
-        public @Nullable Object handleUnknownForkStack(Message message, String forkStackId) {
-            return null;
-        }
-
-        @Override
-        public @Nullable Object handleUnknownForkChannel(Message message, String forkChannelId) {
-            return null;
-        }
     }
 }

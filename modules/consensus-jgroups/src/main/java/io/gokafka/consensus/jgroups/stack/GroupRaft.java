@@ -5,7 +5,6 @@ import io.gokafka.raft.message.MessageCodec;
 import io.gokafka.raft.message.RaftMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.jgroups.Address;
@@ -15,7 +14,6 @@ import org.jgroups.Event;
 import org.jgroups.Message;
 import org.jgroups.View;
 import org.jgroups.protocols.raft.RAFT;
-import org.jgroups.util.MessageBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,21 +64,6 @@ public final class GroupRaft extends RAFT {
         }
         handle(message, header);
         return null;
-    }
-
-    @Override
-    public void up(MessageBatch batch) {
-        for (Iterator<Message> each = batch.iterator(); each.hasNext(); ) {
-            Message message = each.next();
-            RpcHeader header = message.getHeader(id);
-            if (header != null) {
-                each.remove();
-                handle(message, header);
-            }
-        }
-        if (!batch.isEmpty()) {
-            up_prot.up(batch);
-        }
     }
 
     private void handle(Message message, RpcHeader header) {

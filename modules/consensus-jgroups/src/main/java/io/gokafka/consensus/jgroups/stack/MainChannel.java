@@ -3,9 +3,12 @@ package io.gokafka.consensus.jgroups.stack;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.consensus.jgroups.JGroupsSettings;
+import io.gokafka.raft.replica.ElectionRate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -15,12 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.JChannel;
 import org.jgroups.Receiver;
 import org.jgroups.View;
-import org.jgroups.fork.ForkChannel;
 import org.jgroups.stack.Protocol;
 
 /**
@@ -31,15 +32,14 @@ import org.jgroups.stack.Protocol;
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class MainChannel implements AutoCloseable {
-    private static final String FORK_CHANNEL = "g"; // one a stack, and it travels with each message
-
     private final JChannel channel;
     private final QuietTcp transport;
+    private final GroupForks forks;
     private final AddressBook addresses;
     private final PeerDiscovery discovery;
     private final BrokerId self;
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
-    private final Set<SubView> subViews = ConcurrentHashMap.newKeySet();
+    private final Map<String, SubView> subViews = new ConcurrentHashMap<>();
     private volatile Set<BrokerId> reachable;
     private volatile Consumer<Set<BrokerId>> listener = r -> {};
 
@@ -60,6 +60,7 @@ public final class MainChannel implements AutoCloseable {
         addresses = new AddressBook(own, resolver, System::nanoTime, MainChannel::startLookUp);
         discovery = new PeerDiscovery(self, addresses, transport);
         channel = new JChannel(BrokerStack.protocols(transport, discovery, settings));
+        forks = channel.getProtocolStack().findProtocol(GroupForks.class);
         channel.setName(self.value());
         channel.addAddressGenerator(() -> RaftIds.newAddress(self));
         channel.setReceiver(new Views());
@@ -150,32 +151,32 @@ public final class MainChannel implements AutoCloseable {
         this.listener = listener;
     }
 
+    /** Is shared by the groups, which count their elections, and the transport, which lets their messages share packets. */
+    public ElectionRate electionRate() {
+        return transport.electionRate();
+    }
+
     /**
-     * A connected channel for a group on top of this one.
+     * Connects a group's protocols on top of this channel, once it has {@linkplain #joined joined}.
      *
-     * @param subView the group's lowest protocol; it is told of each view once it is connected, until it is forgotten
+     * @param subView the group's lowest protocol; it is told of each view, until it is forgotten
      * @param others the group's other protocols, from bottom to top
      */
-    public ForkChannel fork(String group, SubView subView, Protocol... others) throws Exception {
-        Protocol[] protocols =
-                Stream.concat(Stream.of(subView), Arrays.stream(others)).toArray(Protocol[]::new);
-        transport.groupOpened();
-        ForkChannel fork = new ForkChannel(channel, group, FORK_CHANNEL, protocols);
-        fork.connect(group);
-        channel.removeChannelListener(
-                fork); // this channel connects once; each new fork would be compared with all others
-        subView.connected();
-        subViews.add(subView); // before the view is asked for: a later one comes to it by this
+    public void fork(String group, SubView subView, Protocol... others) throws Exception {
+        List<Protocol> protocols = new ArrayList<>(Arrays.asList(others));
+        protocols.addFirst(subView);
+        forks.add(group, protocols);
+        subViews.put(group, subView); // before the view is asked for: a later one comes to it by this
         View now = channel.getView();
         if (now != null) {
             subView.offer(now);
         }
-        return fork;
     }
 
-    /** A group is not connected any more. */
-    public void forget(SubView subView) {
-        subViews.remove(subView);
+    /** Disconnects a group. */
+    public void forget(String group) {
+        subViews.remove(group);
+        forks.remove(group);
     }
 
     @Override
@@ -186,7 +187,7 @@ public final class MainChannel implements AutoCloseable {
     private final class Views implements Receiver {
         @Override
         public void viewAccepted(View view) {
-            subViews.forEach(subView -> subView.offer(view));
+            subViews.values().forEach(subView -> subView.offer(view));
             Set<BrokerId> now = new HashSet<>(Set.of(self));
             for (Address address : view.getMembersRaw()) {
                 RaftIds.brokerOf(address).ifPresent(now::add);

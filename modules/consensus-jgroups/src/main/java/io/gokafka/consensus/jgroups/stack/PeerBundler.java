@@ -1,5 +1,6 @@
 package io.gokafka.consensus.jgroups.stack;
 
+import io.gokafka.raft.replica.ElectionRate;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -16,10 +17,15 @@ import org.jgroups.util.ByteArrayDataOutputStream;
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 final class PeerBundler extends PerDestinationBundler {
-    private final SendPause pause = new SendPause(System::nanoTime);
+    static final long PAUSE_NANOS = 4_000_000;
 
-    void groupOpened() {
-        pause.groupOpened();
+    /** A packet with that much payload carries records, and more of them may be waiting. */
+    static final int LARGE_BYTES = 16 << 10;
+
+    private final ElectionRate elections = new ElectionRate(System.nanoTime());
+
+    ElectionRate electionRate() {
+        return elections;
     }
 
     @Override
@@ -40,10 +46,18 @@ final class PeerBundler extends PerDestinationBundler {
     }
 
     private void rest(long sent) {
-        long nanos = pause.after(sent);
+        long nanos = pauseAfter(sent, System.nanoTime());
         if (nanos > 0) {
             LockSupport.parkNanos(nanos); // an early end does no harm
         }
+    }
+
+    /**
+     * Nanoseconds that a sending thread rests after a packet with so many bytes of payload; mostly 0. While many groups elect, each of their small
+     * messages would travel alone, and wake several threads on both brokers. A short rest lets them share packets.
+     */
+    long pauseAfter(long bytes, long now) {
+        return bytes < LARGE_BYTES && elections.isHigh(now) ? PAUSE_NANOS : 0;
     }
 
     /** Gives up all physical addresses but these. */

@@ -1,5 +1,6 @@
 package io.gokafka.consensus.jgroups.stack;
 
+import io.gokafka.raft.replica.ElectionRate;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Collection;
@@ -8,8 +9,6 @@ import org.jgroups.PhysicalAddress;
 import org.jgroups.blocks.cs.BaseServer;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCP;
-import org.jgroups.protocols.TP;
-import org.jgroups.stack.DiagnosticsHandler;
 import org.jgroups.stack.IpAddress;
 
 /**
@@ -57,13 +56,6 @@ final class QuietTcp extends TCP {
         peers.removeQueueCapacity(TAKEN_AT_ONCE);
     }
 
-    /** Nobody can probe. Each group would add a handler to a set that is copied for it. */
-    @Override
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as TP does
-    public <T extends TP> T registerProbeHandler(DiagnosticsHandler.ProbeHandler handler) {
-        return (T) this;
-    }
-
     /** Tells peers this address from now on, instead of the one where this broker listens. Connections stay. */
     synchronized void tell(IpAddress address) {
         setExternalAddr(address.getIpAddress());
@@ -79,9 +71,8 @@ final class QuietTcp extends TCP {
         super.start();
     }
 
-    /** See {@link SendPause}. */
-    void groupOpened() {
-        peers.groupOpened();
+    ElectionRate electionRate() {
+        return peers.electionRate();
     }
 
     /** Gives up what is kept for sending to other addresses than these. */

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>When a broker was restarted before its old address left the view, both are in it: the later one counts.
  *
- * <p>Once it is connected a view may come by two ways, up the stack and from {@link MainChannel}, as a fork that is connected while the broker's
- * view changes is told of the one before, or of none. A view that is not newer than the last one is passed over.
+ * <p>{@link MainChannel} tells of the views. A group that is connected while the view changes may be told of two views in the wrong order. So a view
+ * that is not newer than the last one is passed over.
  *
  * <p><b>Threading.</b> Safe for use by several threads; views are passed up under a lock, in order.
  */
@@ -42,7 +42,6 @@ public final class SubView extends Protocol {
     private volatile List<Address> members = List.of();
     private List<BrokerId> replicas;
     private @Nullable View mainView;
-    private boolean connected;
 
     /** For a broker's replica of a group with these replicas, the preferred leader first. */
     public SubView(BrokerId self, List<BrokerId> replicas) {
@@ -78,16 +77,13 @@ public final class SubView extends Protocol {
 
     /** The broker that a message came from; empty when that address is not, or not any more, that of the broker. */
     public Optional<BrokerId> senderOf(Message message) {
-        return RaftIds.brokerOf(message.getSrc()).filter(b -> message.getSrc().equals(reachable.get(b)));
-    }
-
-    @Override
-    public @Nullable Object up(Event event) {
-        if (event.getType() == Event.VIEW_CHANGE) {
-            offer(event.getArg());
-            return null;
+        for (Map.Entry<BrokerId, Address> member :
+                reachable.entrySet()) { // quicker than to read the name in the address
+            if (member.getValue().equals(message.getSrc())) {
+                return Optional.of(member.getKey());
+            }
         }
-        return up_prot.up(event);
+        return Optional.empty();
     }
 
     @Override
@@ -103,16 +99,8 @@ public final class SubView extends Protocol {
         return null;
     }
 
-    /** The group's stack is whole and knows its address. Before that a view could not be judged, so none is passed up. */
-    synchronized void connected() {
-        connected = true;
-    }
-
     /** A view of the broker's channel. */
     synchronized void offer(View view) {
-        if (!connected) {
-            return;
-        }
         if (mainView != null && view.getViewId().compareToIDs(mainView.getViewId()) <= 0) {
             return;
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.Settings;
 import io.gokafka.consensus.jgroups.JGroupsSettings;
+import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.tck.consensus.TestCluster;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,7 @@ import org.jgroups.protocols.PerDestinationBundler;
 import org.jgroups.stack.IpAddress;
 import org.junit.jupiter.api.Test;
 
-/** What is kept for addresses that were asked whether a peer is there. */
+/** What a sending thread keeps, and when it rests. */
 class PeerBundlerTest {
     @Test
     void addressesThatAreNotAskedAnyMoreKeepNoBufferAndNoThread() throws Exception {
@@ -31,6 +32,18 @@ class PeerBundlerTest {
             tcp.retainAsked(Set.of(asked.getFirst()));
             assertEquals(1, bundler.dests().lines().count());
         }
+    }
+
+    @Test
+    void aThreadRestsAfterSmallPacketsOnlyWhileManyGroupsElect() {
+        PeerBundler bundler = new PeerBundler();
+        long now = System.nanoTime();
+        assertEquals(0, bundler.pauseAfter(0, now));
+        for (int i = 0; i < ElectionRate.MANY; i++) {
+            bundler.electionRate().count(now);
+        }
+        assertEquals(PeerBundler.PAUSE_NANOS, bundler.pauseAfter(0, now));
+        assertEquals(0, bundler.pauseAfter(PeerBundler.LARGE_BYTES, now));
     }
 
     private static PhysicalAddress nobody() throws Exception {

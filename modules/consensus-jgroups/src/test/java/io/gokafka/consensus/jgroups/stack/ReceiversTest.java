@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.Message;
-import org.jgroups.fork.ForkChannel;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.MessageBatch;
 import org.junit.jupiter.api.AfterEach;
@@ -87,8 +86,8 @@ class ReceiversTest {
                 "both see each other",
                 () -> a.reachable().size() == 2 && b.reachable().size() == 2);
         a.fork("group", new SubView(A, List.of(A, B)), earOfA);
-        ForkChannel fork = b.fork("group", new SubView(B, List.of(A, B)), earOfB);
-        addressOfB = fork.getAddress();
+        b.fork("group", new SubView(B, List.of(A, B)), earOfB);
+        addressOfB = earOfB.getAddress();
     }
 
     @AfterEach

@@ -1,7 +1,6 @@
 package io.gokafka.consensus.jgroups.stack;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
@@ -33,8 +32,8 @@ class ViewsWhileConnectingTest {
 
     /** Where in the making of a group's stack the view comes. */
     enum Moment {
-        NOTHING_IS_ABOVE_THE_SUB_VIEW,
-        NOT_STARTED
+        NOT_LINKED,
+        NOT_INITIALISED
     }
 
     /** A group's protocol that lets something happen at a moment, and notes the views. */
@@ -52,16 +51,15 @@ class ViewsWhileConnectingTest {
         @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"
         }) // JGroups' signature: a protocol is set where any kind of it is asked for
         public <T extends Protocol> T setDownProtocol(Protocol below) {
-            if (moment == Moment.NOTHING_IS_ABOVE_THE_SUB_VIEW) {
-                assertNull(below.getUpProtocol());
+            if (moment == Moment.NOT_LINKED) {
                 then.run();
             }
             return (T) super.setDownProtocol(below);
         }
 
         @Override
-        public void start() {
-            if (moment == Moment.NOT_STARTED) {
+        public void init() {
+            if (moment == Moment.NOT_INITIALISED) {
                 then.run();
             }
         }

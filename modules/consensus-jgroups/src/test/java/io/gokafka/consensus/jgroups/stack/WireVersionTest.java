@@ -70,7 +70,6 @@ class WireVersionTest {
             }
         });
         assertTrue(subView.wireVersionOf(OLD).isEmpty());
-        subView.connected();
         subView.offer(View.create(old, 1, old, a));
         assertEquals(OptionalInt.of(0), subView.wireVersionOf(OLD));
         assertEquals(OptionalInt.of(RaftIds.WIRE_VERSION), subView.wireVersionOf(A));

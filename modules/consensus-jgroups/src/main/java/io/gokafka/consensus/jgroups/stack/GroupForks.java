@@ -1,0 +1,109 @@
+package io.gokafka.consensus.jgroups.stack;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.jgroups.Address;
+import org.jgroups.Event;
+import org.jgroups.Message;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.fork.ForkProtocol;
+import org.jgroups.protocols.FORK;
+import org.jgroups.stack.Protocol;
+import org.jgroups.util.MessageBatch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * FORK for thousands of groups: it brings each message to the protocols of its group. The headers are those of FORK. A group has no channel
+ * and no {@code ProtocolStack} of its own, as those cost more to make than its protocols. Views reach a group by {@link MainChannel}.
+ *
+ * <p><b>Threading.</b> Safe for use by several threads.
+ */
+final class GroupForks extends FORK {
+    private final Protocol top = new Top();
+
+    GroupForks() {
+        setId(ClassConfigurator.getProtocolId(FORK.class));
+    }
+
+    /**
+     * Links and initialises the protocols of a group, which gets its messages from then on. For a broker that is in a view.
+     *
+     * @throws IllegalStateException when the group has a fork already
+     */
+    void add(String group, List<Protocol> protocols) throws Exception {
+        List<Protocol> bottomUp = new ArrayList<>(protocols);
+        bottomUp.addFirst(new ForkProtocol(group));
+        for (int i = 0; i < bottomUp.size(); i++) {
+            Protocol protocol = bottomUp.get(i);
+            protocol.setDownProtocol(i == 0 ? this : bottomUp.get(i - 1));
+            protocol.setUpProtocol(i + 1 == bottomUp.size() ? top : bottomUp.get(i + 1));
+            protocol.setAddress(local_addr);
+        }
+        for (Protocol protocol : protocols) {
+            protocol.init();
+        }
+        if (fork_stacks.putIfAbsent(group, bottomUp.getFirst()) != null) {
+            throw new IllegalStateException("group " + group + " is connected already");
+        }
+    }
+
+    /** FORK would tell the stacks of all groups. The broker's address is set before the first group is added, and stays. */
+    @Override
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as FORK does
+    public <T extends Protocol> T setAddress(@Nullable Address address) {
+        local_addr = address;
+        return (T) this;
+    }
+
+    @Override
+    public @Nullable Object up(Event event) {
+        return up_prot.up(event);
+    }
+
+    @Override
+    public @Nullable Object up(Message message) {
+        return deliver(message) ? null : up_prot.up(message);
+    }
+
+    /** FORK would sort a batch into one for each group. Most groups have one message in it. */
+    @Override
+    public void up(MessageBatch batch) {
+        for (Iterator<Message> each = batch.iterator(); each.hasNext(); ) {
+            if (deliver(each.next())) {
+                each.remove();
+            }
+        }
+        if (!batch.isEmpty()) {
+            up_prot.up(batch);
+        }
+    }
+
+    /** Says whether the message is for a group. A group that is not open here is not open yet, or not any more: both are normal. */
+    private boolean deliver(Message message) {
+        ForkHeader header = message.getHeader(id);
+        String group = header == null ? null : header.getForkStackId();
+        Protocol bottom = group == null ? null : fork_stacks.get(group);
+        if (bottom != null) {
+            try {
+                bottom.up(message);
+            } catch (RuntimeException e) { // the packet's other messages are for other groups
+                log.error("a message of group " + group + " was dropped", e);
+            }
+        }
+        return header != null;
+    }
+
+    /** Takes what a group's protocols pass on. */
+    private static final class Top extends Protocol {
+        @Override
+        public @Nullable Object up(Event event) {
+            return null;
+        }
+
+        @Override
+        public @Nullable Object up(Message message) {
+            return null;
+        }
+    }
+}
