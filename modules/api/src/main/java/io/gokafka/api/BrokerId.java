@@ -20,6 +20,17 @@ public record BrokerId(String value) implements Comparable<BrokerId> {
         return value.compareTo(other.value);
     }
 
+    /** Written out: the generated method is slow until the JIT's last tier has it. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof BrokerId broker && value.equals(broker.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value.hashCode();
+    }
+
     @Override
     public String toString() {
         return value;

@@ -23,6 +23,17 @@ public record LogId(String value) implements Comparable<LogId> {
         return value.compareTo(other.value);
     }
 
+    /** Written out: the generated method is slow until the JIT's last tier has it. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof LogId log && value.equals(log.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value.hashCode();
+    }
+
     @Override
     public String toString() {
         return value;

@@ -18,6 +18,8 @@ final class Creations {
     /** Replicas that are made at once, at most. */
     static final int AT_ONCE = 256;
 
+    private static final Duration REST = Duration.ofMillis(50);
+
     private final Set<PartitionKey> unfinished = ConcurrentHashMap.newKeySet();
     private final Duration patience;
 
@@ -38,6 +40,13 @@ final class Creations {
     /** How many jobs may run for them; 0 or more. */
     int jobs() {
         return Math.min(unfinished.size(), AT_ONCE);
+    }
+
+    /** For the host's worker. While jobs are queued, each that ends would wake it for a pass of its own. */
+    void restAfterPass() throws InterruptedException {
+        if (unfinished.size() > AT_ONCE) {
+            Thread.sleep(REST);
+        }
     }
 
     /** For a job that has opened its replica. An interrupt ends the wait, and is put back. */

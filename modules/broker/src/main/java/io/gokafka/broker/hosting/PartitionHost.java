@@ -53,7 +53,7 @@ public final class PartitionHost implements AutoCloseable {
     private final VotersAlignment voters = new VotersAlignment(this::changed);
     private final Map<PartitionKey, Map<String, String>> configured = new HashMap<>();
     private final PartitionJobs jobs;
-    private final Creations creations = new Creations(INTERVAL);
+    private final Creations creations = new Creations(Duration.ofSeconds(5));
 
     /** Held while a log is deleted: an orphan may be on its way already. */
     private final Object deletion = new Object();
@@ -182,7 +182,7 @@ public final class PartitionHost implements AutoCloseable {
         });
     }
 
-    private void pass() {
+    private void pass() throws InterruptedException {
         boolean isOfNow = metadata.isOfThisLife(); // before the image is taken
         ClusterImage image = metadata.image();
         jobs.settle();
@@ -197,6 +197,7 @@ public final class PartitionHost implements AutoCloseable {
         if (isOfNow) {
             hosted.lookedAt();
         }
+        creations.restAfterPass();
     }
 
     /** One that cannot be looked at keeps no other from it. */

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionJobs implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
     /** How many jobs are done at the same time. */
     interface Limit {
@@ -58,8 +59,7 @@ final class PartitionJobs implements AutoCloseable {
      * @param isInTheWay whether something else is more urgent: the broker has not found its cluster yet, or somebody waits
      */
     static int most(boolean isInTheWay) {
-        int processors = Runtime.getRuntime().availableProcessors();
-        return isInTheWay ? Math.clamp(processors / 2, 1, 16) : Math.clamp(2L * processors, 4, 32);
+        return isInTheWay ? Math.clamp(PROCESSORS / 2, 1, 16) : Math.clamp(2L * PROCESSORS, 4, 32);
     }
 
     /** Whether a job of a partition is waiting, being done, or not settled. */

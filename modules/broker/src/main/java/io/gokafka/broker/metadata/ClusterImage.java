@@ -3,6 +3,7 @@ package io.gokafka.broker.metadata;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.broker.state.FeatureLevel;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -187,14 +188,17 @@ public record ClusterImage(
 
     /** A topic by its id. */
     public Optional<Topic> topic(UUID id) {
-        return Optional.ofNullable(topicNames.get(id)).flatMap(this::topic);
+        String name = topicNames.get(id);
+        return name == null ? Optional.empty() : topic(name);
     }
 
     /** The name of a partition's log: readable, and never that of another topic of the same name. */
     public static LogId logId(Topic topic, int partition) {
         String name = topic.name();
         String readable = name.substring(0, Math.min(name.length(), 180));
+        HexFormat hex = HexFormat.of();
         return new LogId(
-                readable + "-" + partition + "." + topic.id().toString().replace("-", ""));
+                readable + "-" + partition + "." + hex.toHexDigits(topic.id().getMostSignificantBits())
+                        + hex.toHexDigits(topic.id().getLeastSignificantBits()));
     }
 }

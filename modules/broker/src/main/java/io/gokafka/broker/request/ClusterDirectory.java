@@ -146,11 +146,19 @@ public final class ClusterDirectory {
                 last.map(ClusterImage.Leader::term)
                         .orElseGet(() -> own.map(s -> s.role().term()).orElse(0L)),
                 replicas,
-                replicas.stream()
-                        .filter(replica -> reachable.contains(replica)
-                                && reason(key, replica, last.map(ClusterImage.Leader::broker))
-                                        .isEmpty())
-                        .toList());
+                available(key, replicas, reachable, last.map(ClusterImage.Leader::broker)));
+    }
+
+    /** No stream: clients ask for thousands of partitions at a time, and most often while leaders change. */
+    private List<BrokerId> available(
+            PartitionKey key, List<BrokerId> replicas, Set<BrokerId> reachable, Optional<BrokerId> leader) {
+        List<BrokerId> available = new ArrayList<>(replicas.size());
+        for (BrokerId replica : replicas) {
+            if (reachable.contains(replica) && reason(key, replica, leader).isEmpty()) {
+                available.add(replica);
+            }
+        }
+        return available;
     }
 
     /** Where a reader in a rack should read a partition. Among several replicas there, partitions take turns. */

@@ -121,10 +121,10 @@ public final class KafkaBrokers {
 
     /** The number of a broker that clients can use now. */
     public Optional<Integer> usable(BrokerId id) {
-        return Optional.ofNullable(byId.get(id))
-                .flatMap(broker -> node(broker, endpoint))
-                .filter(Node::alive)
-                .map(Node::id);
+        BrokerInfo broker = byId.get(id);
+        return broker != null && broker.alive() && broker.endpoint(endpoint).isPresent()
+                ? Optional.of(broker.number())
+                : Optional.empty();
     }
 
     /** Their numbers, without those of brokers that have left the cluster. */
@@ -174,9 +174,13 @@ public final class KafkaBrokers {
     }
 
     private List<BrokerId> offline(Metadata.Partition partition) {
-        return partition.replicas().stream()
-                .filter(id -> !partition.available().contains(id) && !isAlive(id))
-                .toList();
+        List<BrokerId> offline = new ArrayList<>();
+        for (BrokerId id : partition.replicas()) {
+            if (!isAlive(id) && !partition.available().contains(id)) {
+                offline.add(id);
+            }
+        }
+        return offline;
     }
 
     private boolean isAlive(BrokerId id) {
