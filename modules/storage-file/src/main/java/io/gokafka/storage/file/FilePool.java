@@ -2,9 +2,11 @@ package io.gokafka.storage.file;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Bounds the number of open files of a storage: to open one more, the one that was not used for the longest time is closed.
@@ -13,11 +15,19 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Safe for use by several threads.
  */
 final class FilePool {
-    /** Who needs one place makes some more, as it takes a look at all files to find those that were not used for the longest time. */
-    private static final int EVICTED_TOGETHER = 32;
+    /** Who needs one place makes a few more, as it takes a thread. */
+    private static final int MOST_EVICTED_AHEAD = 8;
+
+    /** One look at all files serves the evictions of this part of them. */
+    private static final int PART_OF_CANDIDATES = 8;
+
+    /** A file, and how it was when all were looked at. */
+    private record Candidate(PooledFile file, boolean unsynced, long lastUse) {}
 
     private final int limit;
     private final Set<PooledFile> open = ConcurrentHashMap.newKeySet();
+    /** The next files to close, the cheapest first. */
+    private final Queue<Candidate> candidates = new ConcurrentLinkedQueue<>();
 
     FilePool(int limit) {
         this.limit = limit;
@@ -37,7 +47,7 @@ final class FilePool {
         // Added first: of two threads that open a file at the same time, one at least sees both.
         open.add(file);
         if (open.size() > limit) {
-            int count = open.size() - limit + limit / EVICTED_TOGETHER;
+            int count = open.size() - limit + Math.min(limit / 32, MOST_EVICTED_AHEAD);
             // Not by this thread: it may be a reader's, whose interrupt would cut a sync short and fail another log.
             CompletableFuture.runAsync(() -> evict(count, file), Thread::startVirtualThread)
                     .join(); // an interrupt does not end it, and is put back
@@ -50,23 +60,37 @@ final class FilePool {
 
     private void evict(int count, PooledFile opening) {
         int missing = count;
-        for (PooledFile idle : cheapestFirst()) {
-            if (missing == 0) {
-                return;
-            }
-            if (idle != opening && idle.closeIfIdle()) {
-                missing--;
+        while (missing > 0 && closeNextCandidate(opening)) {
+            missing--;
+        }
+        if (missing == 0) {
+            return;
+        }
+        List<Candidate> all = cheapestFirst();
+        int tried = 0;
+        for (; missing > 0 && tried < all.size(); tried++) {
+            PooledFile file = all.get(tried).file();
+            missing -= file != opening && file.closeIfIdle() ? 1 : 0;
+        }
+        candidates.addAll(all.subList(tried, Math.min(all.size(), tried + limit / PART_OF_CANDIDATES)));
+    }
+
+    /** Passes over those that were used since; false when none is left. */
+    private boolean closeNextCandidate(PooledFile opening) {
+        for (Candidate next = candidates.poll(); next != null; next = candidates.poll()) {
+            PooledFile file = next.file();
+            if (file != opening && file.lastUse() == next.lastUse() && file.closeIfIdle()) {
+                return true;
             }
         }
+        return false;
     }
 
     /** Sorted only when the limit is reached, so that a use of an open file costs no shared lock. */
-    private List<PooledFile> cheapestFirst() {
-        record Used(PooledFile file, boolean unsynced, long when) {}
+    private List<Candidate> cheapestFirst() {
         return open.stream()
-                .map(file -> new Used(file, file.isUnsynced(), file.lastUse()))
-                .sorted(Comparator.comparing(Used::unsynced).thenComparingLong(Used::when))
-                .map(Used::file)
+                .map(file -> new Candidate(file, file.isUnsynced(), file.lastUse()))
+                .sorted(Comparator.comparing(Candidate::unsynced).thenComparingLong(Candidate::lastUse))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.gokafka.storage.file;
 
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -42,6 +43,31 @@ class FilePoolTest {
             }
             for (FilePool pool : pools) {
                 assertTrue(pool.openFiles() <= LIMIT, () -> pool.openFiles() + " files are open");
+            }
+        } finally {
+            retireAll();
+        }
+    }
+
+    /** The pool notes the next files to close at its first eviction. One that is used after that must stay open. */
+    @Test
+    void aFileThatIsUsedAllTheTimeIsNeverClosed() throws IOException {
+        int limit = 64;
+        Path path = Files.createFile(folder.resolve("file"));
+        FilePool pool = new FilePool(limit);
+        for (int i = 0; i < 4 * limit; i++) {
+            idle.add(new PooledFile(pool, path, Set.of(StandardOpenOption.READ), failure -> {}));
+        }
+        try {
+            for (PooledFile file : idle.subList(0, limit + 1)) {
+                file.use(FileChannel::size);
+            }
+            PooledFile busy = idle.get(5); // among the oldest that are still open
+            FileChannel channel = busy.use(open -> open);
+            for (PooledFile file : idle.subList(limit + 1, idle.size())) {
+                file.use(FileChannel::size);
+                assertSame(channel, busy.use(open -> open));
+                assertTrue(pool.openFiles() <= limit, () -> pool.openFiles() + " files are open");
             }
         } finally {
             retireAll();

@@ -155,4 +155,22 @@ class JournaledVoteTest {
         });
         assertEquals(vote(2, "b"), inFile());
     }
+
+    /** The journal may ask a closed log to settle long after that log was opened again. */
+    @Test
+    void aClosedLogDoesNotWriteItsVoteOverALaterOne() throws IOException {
+        Files.createDirectory(files.directory());
+        try (FaultyDisk disk = FaultyDisk.open(files.root(), FaultyDisk.Options.NONE.withFaults(() -> faults))) {
+            Path directory = disk.root().resolve(LogFiles.LOG.value());
+            JournaledVoteStore closed = new JournaledVoteStore(new FileVoteStore(directory), (_, _) -> true);
+            closed.store(vote(1, "a"));
+            closed.store(vote(2, "b"));
+            faults = Faults.whenSyncFails();
+            closed.close();
+            faults = Faults.NONE;
+            new FileVoteStore(directory).store(vote(3, "c"));
+            assertFalse(closed.settle(), "the journal has to keep the vote");
+        }
+        assertEquals(vote(3, "c"), inFile());
+    }
 }
