@@ -40,6 +40,7 @@ final class PartitionJobs implements AutoCloseable {
     private final Set<Thread> threads = new LinkedHashSet<>();
     private final Map<PartitionKey, LogId> busy = new ConcurrentHashMap<>();
     private final Queue<Runnable> ended = new ConcurrentLinkedQueue<>();
+    private final JobPause pause = new JobPause();
     private boolean closed;
 
     /**
@@ -132,9 +133,18 @@ final class PartitionJobs implements AutoCloseable {
     }
 
     private void work() {
+        long pausedIn = JobPause.period();
         for (@Nullable Runnable job = next(); job != null; job = next()) {
             job.run();
+            if (mayHoldCarriers()) {
+                pausedIn = pause.onceAPeriod(pausedIn);
+            }
         }
+    }
+
+    /** More threads run only while replicas are made. Those jobs wait for the disk and for their leaders anyway. */
+    private synchronized boolean mayHoldCarriers() {
+        return threads.size() <= most(false);
     }
 
     private synchronized @Nullable Runnable next() {

@@ -108,4 +108,28 @@ final class PartitionJobsTest {
         add(1, false);
         assertEquals(List.of(), done);
     }
+
+    /** The jobs never block, and are more than there are carriers. The other thread is started from outside, as a socket's is woken. */
+    @Test
+    void jobsThatNeverBlockLetOtherVirtualThreadsRun() throws InterruptedException {
+        int count = 20_000;
+        AtomicInteger begun = new AtomicInteger();
+        AtomicInteger begunBeforeTheOther = new AtomicInteger(-1);
+        Runnable job = () -> {
+            begun.incrementAndGet();
+            long end = System.nanoTime() + 1_000_000;
+            while (begunBeforeTheOther.get() < 0 && end - System.nanoTime() > 0) {
+                Thread.onSpinWait();
+            }
+        };
+        try (PartitionJobs busy = new PartitionJobs(_ -> PartitionJobs.most(false), () -> {})) {
+            for (int partition = 0; partition < count; partition++) {
+                busy.add(key(partition), log(partition), false, job, _ -> {});
+            }
+            Await.until("the jobs are under way", () -> begun.get() > 100);
+            Thread.startVirtualThread(() -> begunBeforeTheOther.set(begun.get()))
+                    .join();
+        }
+        assertTrue(begunBeforeTheOther.get() < count, "the other thread ran only after all jobs");
+    }
 }
