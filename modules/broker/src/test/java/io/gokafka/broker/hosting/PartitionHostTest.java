@@ -1,138 +1,29 @@
 package io.gokafka.broker.hosting;
 
 import static io.gokafka.broker.fake.TestBatches.plain;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
-import io.gokafka.api.config.Settings;
-import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.request.DeleteTopic;
-import io.gokafka.api.request.ElectLeader;
-import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.ReassignPartition;
-import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogConfig;
-import io.gokafka.api.storage.Storage;
-import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.broker.fake.BrokerWorld;
-import io.gokafka.broker.fake.DamagedFiles;
 import io.gokafka.broker.fake.FakeGroup;
-import io.gokafka.broker.fake.FakeRoom;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
-import io.gokafka.broker.partition.HostedPartition;
-import io.gokafka.broker.partition.Replica;
-import io.gokafka.storage.file.FileStorageProvider;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** A broker on files whose groups are fake: which replicas it opens, closes, sets aside and opens again. */
-final class PartitionHostTest {
-    private static final BrokerId OTHER = new BrokerId("other");
-
-    @TempDir
-    private Path folder;
-
-    private final FakeRoom room = new FakeRoom();
-    private BrokerWorld world;
-
-    /** Whether there is no space for a log that is opened. */
-    private final AtomicBoolean full = new AtomicBoolean();
-    /** Whether the process has as many open files as it may have. */
-    private final AtomicBoolean outOfFiles = new AtomicBoolean();
-    /** Logs that cannot be opened before they are set aside. */
-    private final Set<Object> unreadable = ConcurrentHashMap.newKeySet();
-
-    @BeforeEach
-    void start() {
-        Storage files =
-                new FileStorageProvider().open(new StorageContext(folder, Settings.defaults(), Clock.systemUTC()));
-        world = new BrokerWorld(filledBy(files), room);
-    }
-
-    private Storage filledBy(Storage files) {
-        Class<?>[] types = {Storage.class};
-        return (Storage) Proxy.newProxyInstance(Storage.class.getClassLoader(), types, (proxy, method, arguments) -> {
-            if (full.get() && method.getName().equals("open")) {
-                throw new StorageException("cannot open", new IOException("No space left on device"));
-            }
-            if (outOfFiles.get() && method.getName().equals("open")) {
-                throw new StorageException("cannot open", new FileSystemException("log", null, "Too many open files"));
-            }
-            if (method.getName().equals("open") && unreadable.contains(arguments[0])) {
-                throw new CorruptLogException("a segment is missing");
-            }
-            if (method.getName().equals("setAside")) {
-                unreadable.remove(arguments[0]);
-            }
-            try {
-                return method.invoke(files, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getTargetException();
-            }
-        });
-    }
-
-    @AfterEach
-    void stop() {
-        world.close();
-    }
-
-    private HostedPartition partition(String topic) {
-        return world.hosted.find(topic, 0).orElseThrow();
-    }
-
-    private Replica replica(String topic) {
-        return partition(topic).replica();
-    }
-
-    /** Here and on another broker. */
-    private void createReplicated(String topic) {
-        world.join(OTHER);
-        world.createTopic(topic, 1, 2);
-    }
-
+/** Which replicas a broker opens and deletes. */
+final class PartitionHostTest extends HostFixture {
     private void moveToOther(String topic) {
         Await.result(world.send(new ReassignPartition(topic, 0, Optional.of(List.of(OTHER)))));
-    }
-
-    private void awaitAnother(String topic, Replica than) {
-        Await.until(
-                "the replica is another one",
-                () -> world.hosted
-                        .find(topic, 0)
-                        .filter(p -> p.replica() != than && p.replica().status().isPresent())
-                        .isPresent());
-    }
-
-    private List<String> names() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
-        }
     }
 
     @Test
@@ -215,201 +106,6 @@ final class PartitionHostTest {
     }
 
     @Test
-    void aReplicaThatIsFoundDamagedBeginsAnewAndKeepsWhatItHadAside() throws IOException {
-        createReplicated("orders");
-        world.produce("orders", 0, plain("a"));
-        Replica damaged = replica("orders");
-        damaged.fail(new CorruptLogException("entry 2 is damaged"));
-        world.reportLeader("orders", OTHER);
-        awaitAnother("orders", damaged);
-        assertTrue(replica("orders").fault().isEmpty());
-        assertEquals(0, replica("orders").log().bounds().endOffset());
-        assertFalse(world.group("orders", 0).mayBeNew(), "others have what was acknowledged");
-        assertTrue(names().contains(damaged.id() + "~damaged"));
-    }
-
-    /** An operator let another replica lead while this broker was away. */
-    @Test
-    void aReplicaThatItsGroupWentOnWithoutBeginsAnewAndKeepsWhatItHadAside() throws IOException {
-        createReplicated("orders");
-        world.produce("orders", 0, plain("a"));
-        Replica left = replica("orders");
-        left.fail(new ConsensusException.Diverged("the leader's log differs"));
-        world.reportLeader("orders", OTHER);
-        awaitAnother("orders", left);
-        assertEquals(0, replica("orders").log().bounds().endOffset());
-        assertTrue(names().contains(left.id() + "~damaged"));
-    }
-
-    @Test
-    void aDamagedReplicaThatHasNoSpaceToBeginAnewWaitsForIt() throws IOException {
-        createReplicated("orders");
-        world.produce("orders", 0, plain("a"));
-        Replica damaged = replica("orders");
-        full.set(true);
-        damaged.fail(new CorruptLogException("entry 2 is damaged"));
-        world.reportLeader("orders", OTHER);
-        Await.until("it is not there", () -> world.hosted.find("orders", 0).isEmpty());
-        world.host().wake();
-        full.set(false);
-        world.host().wake();
-        awaitAnother("orders", damaged);
-        assertEquals(0, replica("orders").log().bounds().endOffset());
-        assertFalse(world.group("orders", 0).mayBeNew(), "others have what was acknowledged");
-        assertTrue(names().contains(damaged.id() + "~damaged"));
-    }
-
-    @Test
-    void damageThatAReaderMeetsIsRepaired() throws IOException {
-        createReplicated("orders");
-        world.produce("orders", 0, plain("first value"));
-        Replica damaged = replica("orders");
-        DamagedFiles.flipABit(folder, "first value");
-        damaged.fail(Await.value("the scrub finds it", () -> damageIn(damaged)));
-        world.reportLeader("orders", OTHER);
-        awaitAnother("orders", damaged);
-    }
-
-    private static Optional<CorruptLogException> damageIn(Replica replica) {
-        try {
-            new LogScrub(replica, read -> {}).run();
-            return Optional.empty();
-        } catch (CorruptLogException e) {
-            return Optional.of(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    @Test
-    void theOnlyReplicaIsLeftAsItIs() throws IOException {
-        world.createTopic("orders", 1);
-        world.produce("orders", 0, plain("a"));
-        Replica damaged = replica("orders");
-        damaged.fail(new CorruptLogException("entry 2 is damaged"));
-        world.createTopic("another", 1);
-        Await.until("a pass was made", () -> world.hosted.find("another", 0).isPresent());
-        assertSame(damaged, replica("orders"));
-        assertFalse(names().contains(damaged.id() + "~damaged"));
-    }
-
-    /** The others may have been assigned a moment ago: nobody but this broker can fill them. */
-    @Test
-    void aDamagedLogStaysUntilAnotherBrokerLeads() throws IOException {
-        world.createTopic("orders", 1);
-        world.produce("orders", 0, plain("a"));
-        world.join(OTHER);
-        Await.result(world.send(new ReassignPartition("orders", 0, Optional.of(List.of(BrokerWorld.SELF, OTHER)))));
-        Replica found = replica("orders");
-        found.fail(new CorruptLogException("entry 2 is damaged"));
-        createReplicated("payments"); // looked at after "orders"
-        assertSame(found, replica("orders"));
-        assertFalse(names().contains(found.id() + "~damaged"));
-        world.reportLeader("orders", OTHER);
-        awaitAnother("orders", found);
-        assertTrue(names().contains(found.id() + "~damaged"));
-    }
-
-    @Test
-    void aLogThatIsFoundDamagedWhenItIsOpenedStaysUntilAnotherBrokerLeads() throws IOException {
-        createReplicated("orders");
-        createReplicated("payments"); // looked at after "orders"
-        world.produce("orders", 0, plain("a"));
-        LogId log = replica("orders").id();
-        unreadable.add(log);
-        HostedPartitions now = world.restartPartitions();
-        Await.until("a pass was made", () -> now.find("payments", 0).isPresent());
-        assertFalse(names().contains(log + "~damaged"));
-        world.reportLeader("orders", OTHER);
-        Await.until("it has begun anew", () -> now.find("orders", 0).isPresent());
-        assertTrue(names().contains(log + "~damaged"));
-    }
-
-    @Test
-    void aReplicaThatFailsForAnotherReasonStaysStopped() {
-        createReplicated("orders");
-        Replica failed = replica("orders");
-        failed.fail(new StorageException("log has failed", new IOException("Input/output error")));
-        createReplicated("another");
-        assertSame(failed, replica("orders"));
-    }
-
-    @Test
-    void aReplicaThatAFullDiskStoppedGoesOnWithItsLogWhenThereIsSpace() throws IOException {
-        createReplicated("orders");
-        world.produce("orders", 0, plain("a"));
-        Replica stopped = replica("orders");
-        room.fill();
-        stopped.fail(new StorageException("log has failed", new IOException("No space left on device")));
-        createReplicated("another");
-        assertSame(stopped, replica("orders"));
-        room.empty();
-        world.host().wake();
-        awaitAnother("orders", stopped);
-        assertNotSame(stopped, replica("orders"));
-        assertEquals(1, replica("orders").log().bounds().endOffset(), "what it had");
-        assertFalse(world.group("orders", 0).mayBeNew());
-        assertFalse(names().contains(stopped.id() + "~damaged"));
-    }
-
-    @Test
-    void aReplicaThatStoppedForWantOfFilesGoesOnWithItsLogOnceItMayOpenSome() throws IOException {
-        world.createTopic("orders", 1);
-        world.produce("orders", 0, plain("a"));
-        Replica stopped = replica("orders");
-        PartitionKey key = key("orders");
-        outOfFiles.set(true);
-        stopped.fail(new StorageException(
-                "log has failed", new FileSystemException("segment", null, "Too many open files")));
-        world.host().wake();
-        Await.until("it waits", () -> world.hosted.find(key).isEmpty());
-        assertTrue(world.hosted.mayCome(key), "it has what was acknowledged");
-        assertTrue(world.hosted.absences().find(key).orElseThrow().reason().contains("Too many open files"));
-        assertEquals(List.of(), described("orders").available());
-        assertEquals(Optional.of(BrokerWorld.SELF), described("orders").leader(), "it is to be asked for it");
-
-        CompletableFuture<Long> written = CompletableFuture.supplyAsync(() -> world.produce("orders", 0, plain("b")));
-        outOfFiles.set(false);
-        world.host().wake();
-        assertEquals(1, Await.result(written), "after what it had");
-        assertFalse(names().contains(stopped.id() + "~damaged"));
-        Await.until("it is in order", () -> described("orders").available().equals(List.of(BrokerWorld.SELF)));
-    }
-
-    private PartitionKey key(String topic) {
-        return new PartitionKey(
-                world.metadata.image().topic(topic).orElseThrow().id(), 0);
-    }
-
-    private Metadata.Partition described(String topic) {
-        return Await.result(world.send(new Metadata(List.of(topic), false, false)))
-                .topics()
-                .getFirst()
-                .partitions()
-                .getFirst();
-    }
-
-    @Test
-    void aReplicaThatIsGivenUpIsMissing() {
-        createReplicated("orders");
-        assertEquals(
-                Set.of(BrokerWorld.SELF, OTHER), Set.copyOf(described("orders").available()));
-        replica("orders").fail(new StorageException("log has failed", new IOException("Input/output error")));
-        Await.until("it is missing", () -> described("orders").available().equals(List.of(OTHER)));
-    }
-
-    /** It may have what was acknowledged: it is not passed over, as a damaged one is, when an operator lets another one lead. */
-    @Test
-    void aReplicaThatAFullDiskStoppedIsWaitedFor() {
-        world.createTopic("orders", 1);
-        world.group("orders", 0).follow(Optional.empty());
-        room.fill();
-        replica("orders").fail(new StorageException("log has failed", new IOException("No space left on device")));
-        Throwable refusal = Await.failure(world.send(new ElectLeader("orders", 0, true)));
-        assertTrue(String.valueOf(refusal.getMessage()).contains("its disk is full"), refusal.getMessage());
-    }
-
-    @Test
     void whatIsNotOpenYetIsToldFromWhatIsNotThere() {
         createReplicated("orders");
         PartitionKey key = new PartitionKey(
@@ -435,20 +131,5 @@ final class PartitionHostTest {
         full.set(false);
         world.host().wake();
         Await.until("it is open", () -> now.find(key).isPresent() && !now.mayCome(key));
-    }
-
-    /** With the others that remember nothing either: else it would never have a leader. */
-    @Test
-    void aReplicaThatAFullDiskStoppedBeforeItsGroupHadALeaderMayBeginIt() {
-        world.consensus.leadWhenTold();
-        world.beginTopic("orders");
-        Replica stopped = replica("orders");
-        stopped.fail(new StorageException("vote cannot be stored", new IOException("No space left on device")));
-        world.host().wake();
-        awaitAnother("orders", stopped);
-        FakeGroup group = world.group("orders", 0);
-        assertTrue(group.mayBeNew());
-        group.lead();
-        Await.until("the cluster knows its leader", () -> !group.mayBeNew());
     }
 }
