@@ -39,6 +39,8 @@ public final class PartitionHost implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(PartitionHost.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration A_MOMENT = Duration.ofSeconds(1);
+    /** Longer than a first election takes among busy brokers. */
+    private static final Duration FIRST_LEADER = Duration.ofSeconds(5);
 
     private final BrokerId self;
     private final ClusterMetadata metadata;
@@ -53,7 +55,7 @@ public final class PartitionHost implements AutoCloseable {
     private final VotersAlignment voters = new VotersAlignment(this::changed);
     private final Map<PartitionKey, Map<String, String>> configured = new HashMap<>();
     private final PartitionJobs jobs;
-    private final Creations creations = new Creations(Duration.ofSeconds(5));
+    private final Creations creations = new Creations(FIRST_LEADER);
 
     /** Held while a log is deleted: an orphan may be on its way already. */
     private final Object deletion = new Object();

@@ -182,8 +182,9 @@ final class RaftGroup implements RoleChanges {
         context.termState().forgetLeader();
         context.peers().follow(null);
         reportRole();
-        List<BrokerId> left = context.peers().reachableVoters();
-        if (left.indexOf(context.self()) == (left.indexOf(gone) == 0 ? 1 : 0)) {
+        List<BrokerId> inReach = context.peers().reachableVoters();
+        int firstBesideTheLeader = inReach.indexOf(gone) == 0 ? 1 : 0;
+        if (inReach.indexOf(context.self()) == firstBesideTheLeader) {
             elections.organize();
         }
         elections.retryLater();

@@ -27,8 +27,9 @@ record FileSettings(long indexInterval, int maxOpenFiles, boolean verifySealed, 
             8192,
             16,
             1_000_000,
-            "Segment files that are kept open, over all partitions; at most a quarter of what the process may open. Files that are in use at the moment are never"
-                    + " closed, so a broker that serves more readers at a time has more.");
+            "Segment files that are kept open, over all partitions; at most a quarter of what the process may open."
+                    + " Files that are in use at the moment are never closed,"
+                    + " so a broker that serves more readers at a time has more.");
 
     static final ConfigKey<Boolean> VERIFY_SEALED = ConfigKey.flag(
             "storage.file.verify-sealed",

@@ -9,15 +9,12 @@ import io.gokafka.api.storage.Vote;
  * @param vote the vote
  */
 record JournaledVote(long serial, Vote vote) {
-    /**
-     * The serial of a log's last segment only grows, by one for each new segment. A new log of the same name begins at a random serial, far
-     * away.
-     */
+    /** The serials of a log grow by one for each new segment. A new log of the same name begins at a random serial, far away. */
     private static final long SERIALS_OF_A_LOG = 1 << 20;
 
     /** Whether it is of a log whose last segment has a serial now, and not of an earlier log of that name. */
     boolean isOfLogAt(long lastSerial) {
-        return lastSerial >= serial && lastSerial - serial < SERIALS_OF_A_LOG;
+        return Math.abs(lastSerial - serial) < SERIALS_OF_A_LOG;
     }
 
     /** The vote that counts beside that of the log's file. A first vote is never in the journal, so a log without a vote gets none. */

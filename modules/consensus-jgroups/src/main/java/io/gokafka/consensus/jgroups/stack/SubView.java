@@ -77,8 +77,8 @@ public final class SubView extends Protocol {
 
     /** The broker that a message came from; empty when that address is not, or not any more, that of the broker. */
     public Optional<BrokerId> senderOf(Message message) {
-        for (Map.Entry<BrokerId, Address> member :
-                reachable.entrySet()) { // quicker than to read the name in the address
+        // A search among the few brokers is quicker than reading the name in the address.
+        for (Map.Entry<BrokerId, Address> member : reachable.entrySet()) {
             if (member.getValue().equals(message.getSrc())) {
                 return Optional.of(member.getKey());
             }
