@@ -70,14 +70,14 @@ record CommitChecks(ClassicCoordinator classic) {
     }
 
     /**
-     * An older epoch of the member's will do for partitions that it still holds: the epoch moves on with heartbeats,
-     * while a commit is on its way (as KIP-1251).
+     * The member's epoch may advance while a commit is on its way. So an older epoch is accepted for partitions that the member has held
+     * since that epoch (KIP-1251). A partition that was assigned later may have newer offsets of another member.
      */
     private static void checkEpoch(Group group, CommitOffsets.Member by, Collection<TopicPartition> partitions) {
         Member member = member(group, by);
         boolean late = by.epoch() > 0
                 && by.epoch() < member.epoch()
-                && partitions.stream().allMatch(member::holds);
+                && partitions.stream().allMatch(p -> group.hasHeldSince(by.id(), p, by.epoch()));
         if (by.epoch() != member.epoch() && !late) {
             throw outdated(group, by, member);
         }

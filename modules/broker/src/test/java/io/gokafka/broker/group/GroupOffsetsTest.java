@@ -13,6 +13,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.JoinGroup;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.TransactionRef;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -238,5 +240,40 @@ final class GroupOffsetsTest {
 
     private static Optional<CommitOffsets.Member> member(String id, int epoch) {
         return Optional.of(new CommitOffsets.Member(id, epoch));
+    }
+
+    /** KIP-1251. */
+    @Test
+    void anEpochFromBeforeAPartitionMovedAwayAndBackCannotCommit() {
+        world.check = (transaction, producer, partition) -> CompletableFuture.completedFuture(1L);
+        world.join("a", "t");
+        world.join("b", "t");
+        TopicPartition kept =
+                world.stay("a", 1, ZERO, ONE).assignment().orElseThrow().getFirst();
+        TopicPartition moved = kept.equals(ZERO) ? ONE : ZERO;
+        world.stay("a", 1, kept);
+        world.stay("b", 2);
+        result(world.commit(member("b", 2), moved, 100));
+        world.leave("b");
+        assertEquals(3, world.stay("a", 2, kept).memberEpoch());
+        CommitOffsets inTransaction = new CommitOffsets(
+                GroupWorld.GROUP,
+                member("a", 1),
+                Map.of(moved, CommittedOffset.of(10)),
+                Optional.of(new CommitOffsets.InTransaction(
+                        new TransactionRef("copier", true), new ProducerIdentity(5, (short) 0))));
+
+        for (Runnable event : List.<Runnable>of(() -> {}, world::failOver)) {
+            event.run();
+            failure(ErrorCode.STALE_MEMBER_EPOCH, world.commit(member("a", 1), moved, 10));
+            failure(ErrorCode.STALE_MEMBER_EPOCH, world.commit(member("a", 2), moved, 10));
+            failure(ErrorCode.STALE_MEMBER_EPOCH, world.coordinator().commit(inTransaction));
+            result(world.commit(member("a", 1), kept, 5));
+        }
+        world.operations.state().restore(world.operations.state().image());
+        failure(ErrorCode.STALE_MEMBER_EPOCH, world.commit(member("a", 2), moved, 10));
+
+        assertEquals(100, offset(moved));
+        result(world.commit(member("a", 3), moved, 101));
     }
 }

@@ -28,7 +28,7 @@ public final class Group {
     private final SortedMap<TopicPartition, StoredOffset> offsets = new TreeMap<>();
 
     /** Who has a partition, or has not yet given it up: derived from the members. */
-    private final Map<TopicPartition, String> holders = new HashMap<>();
+    private final Map<TopicPartition, Holder> holders = new HashMap<>();
 
     /** Ids of the static members by their names: derived from the members. */
     private final Map<String, String> instances = new HashMap<>();
@@ -39,6 +39,9 @@ public final class Group {
     private PendingOffsets pending = NOTHING_PENDING;
 
     private Optional<ClassicGeneration> classic = Optional.empty();
+
+    /** A member that holds a partition, and the member's epoch when it was assigned the partition. */
+    private record Holder(String memberId, int since) {}
 
     public Group(String name) {
         this.name = name;
@@ -102,7 +105,18 @@ public final class Group {
 
     /** The member that has the partition or has yet to give it up. */
     public Optional<String> holderOf(TopicPartition partition) {
-        return Optional.ofNullable(holders.get(partition));
+        return Optional.ofNullable(holders.get(partition)).map(Holder::memberId);
+    }
+
+    /**
+     * Whether a member has held a partition without a break since an epoch (KIP-1251).
+     *
+     * <p>The epoch of an assignment is derived in replay and is not stored. After a restore from a snapshot it is the member's epoch in the
+     * snapshot, which refuses more and never less.
+     */
+    public boolean hasHeldSince(String memberId, TopicPartition partition, int epoch) {
+        Holder holder = holders.get(partition);
+        return holder != null && holder.memberId.equals(memberId) && holder.since <= epoch;
     }
 
     /** Whether there is no such group. */
@@ -148,9 +162,12 @@ public final class Group {
             case GroupRecord.End end -> pending.end(end, (partition, offset) -> offsets.put(partition, offset));
             case GroupRecord.Header(var g, var changed) -> header = changed.orElse(GroupHeader.NONE);
             case GroupRecord.Membership(var g, var id, var member) -> {
+                Map<TopicPartition, Holder> held =
+                        member.map(m -> holdersFor(id, m)).orElse(Map.of());
                 release(id);
                 put(members, id, member);
-                member.ifPresent(m -> hold(id, m));
+                holders.putAll(held);
+                member.flatMap(m -> m.who().instanceId()).ifPresent(instance -> instances.put(instance, id));
             }
             case GroupRecord.Target(var g, var id, var partitions) -> put(targets, id, partitions);
             case GroupRecord.Classic(var g, var generation) -> classic = generation;
@@ -177,15 +194,31 @@ public final class Group {
         Member before = members.get(memberId);
         if (before != null) {
             before.who().instanceId().ifPresent(name -> instances.remove(name, memberId));
-            before.assigned().forEach(p -> holders.remove(p, memberId));
-            before.revoking().forEach(p -> holders.remove(p, memberId));
+            before.assigned().forEach(p -> release(memberId, p));
+            before.revoking().forEach(p -> release(memberId, p));
         }
     }
 
-    private void hold(String memberId, Member member) {
-        member.who().instanceId().ifPresent(name -> instances.put(name, memberId));
-        member.assigned().forEach(p -> holders.put(p, memberId));
-        member.revoking().forEach(p -> holders.put(p, memberId));
+    private void release(String memberId, TopicPartition partition) {
+        holders.computeIfPresent(partition, (_, holder) -> holder.memberId.equals(memberId) ? null : holder);
+    }
+
+    /** A partition keeps the epoch of its assignment until the member has given it up, or has been away. */
+    private Map<TopicPartition, Holder> holdersFor(String memberId, Member next) {
+        Set<TopicPartition> assignedBefore = member(memberId)
+                .filter(before -> !before.isAway())
+                .map(Member::assigned)
+                .orElse(PartitionSets.NONE);
+        Holder fresh = new Holder(memberId, next.epoch());
+        Map<TopicPartition, Holder> held = new HashMap<>();
+        next.assigned().forEach(p -> held.put(p, assignedBefore.contains(p) ? keptOr(fresh, p) : fresh));
+        next.revoking().forEach(p -> held.put(p, keptOr(fresh, p)));
+        return held;
+    }
+
+    private Holder keptOr(Holder fresh, TopicPartition partition) {
+        Holder present = holders.get(partition);
+        return present != null && present.memberId.equals(fresh.memberId) ? present : fresh;
     }
 
     // An Optional that is present replaces, an empty one removes.
