@@ -126,7 +126,7 @@ final class ClassicCoordinator {
             return CompletableFuture.completedFuture(null);
         }
         return operations
-                .read(this::due)
+                .readUnconfirmed(this::due)
                 .thenCompose(names ->
                         CompletableFuture.allOf(names.stream().map(this::tick).toArray(CompletableFuture<?>[]::new)))
                 .handle((done, failure) -> report(failure));
@@ -137,7 +137,7 @@ final class ClassicCoordinator {
         int now = leadership.incrementAndGet();
         waiters.failAll(notCoordinator());
         if (!leading) {
-            var _ = operations.read(state -> {
+            var _ = operations.readUnconfirmed(state -> {
                 groups.belongTo(now);
                 return true;
             });

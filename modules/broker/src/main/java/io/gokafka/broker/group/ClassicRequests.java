@@ -69,7 +69,8 @@ final class ClassicRequests {
                         sessions.joined(name, joined.memberId(), request.sessionTimeout());
                     }
                 },
-                () -> classic.join(request, caller));
+                () -> classic.join(request, caller),
+                true);
     }
 
     CompletableFuture<SyncGroup.Result> sync(SyncGroup request) {
@@ -78,7 +79,8 @@ final class ClassicRequests {
                 request.group(),
                 group -> Outcome.unchanged(Optional.of(members.sync(group, request))),
                 answer -> {},
-                () -> classic.sync(request));
+                () -> classic.sync(request),
+                true);
     }
 
     CompletableFuture<ClassicHeartbeat.Result> heartbeat(ClassicHeartbeat request) {
@@ -87,7 +89,8 @@ final class ClassicRequests {
                 request.group(),
                 group -> Outcome.unchanged(Optional.of(heartbeat(group, request))),
                 answer -> {},
-                () -> classic.heartbeat(request));
+                () -> classic.heartbeat(request),
+                false);
     }
 
     CompletableFuture<LeaveGroup.Result> leave(LeaveGroup request) {
@@ -95,7 +98,8 @@ final class ClassicRequests {
                 request.group(),
                 group -> leaving.leave(group, request, clock.millis()),
                 answer -> {},
-                () -> classic.leave(request));
+                () -> classic.leave(request),
+                true);
     }
 
     /** One that is told to join again has its rebalance timeout for it. */
@@ -119,13 +123,15 @@ final class ClassicRequests {
      * @param byCoordinator for a group whose coordinator assigns; no answer when the group has just become a classic one
      * @param told gets what the coordinator has answered, once it is committed
      * @param byMembers for a classic group
+     * @param needsConfirmation see {@link Decision}; a heartbeat that succeeds tells the member nothing new, and needs none
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the answer may be a future, which follow composes
     private <T> CompletableFuture<T> decide(
             String name,
             Function<Group, Outcome<Optional<T>>> byCoordinator,
             Consumer<T> told,
-            Supplier<ClassicCoordinator.Attempt<T>> byMembers) {
+            Supplier<ClassicCoordinator.Attempt<T>> byMembers,
+            boolean needsConfirmation) {
         Decider.Attempt<Optional<T>> here = decider.attempt(name, byCoordinator);
         ClassicCoordinator.Attempt<T> there = byMembers.get();
         AtomicBoolean assigned = new AtomicBoolean();
@@ -134,11 +140,14 @@ final class ClassicRequests {
                     if (state.group(name).members().isEmpty()) {
                         Decision<CompletableFuture<T>> decision = there.decide(state);
                         return new Decision<>(
-                                decision.records(), decision.answer().thenApply(Optional::of));
+                                decision.records(), decision.answer().thenApply(Optional::of), needsConfirmation);
                     }
                     Decision<Optional<T>> decision = here.decide(state);
                     assigned.set(true);
-                    return new Decision<>(decision.records(), CompletableFuture.completedFuture(decision.answer()));
+                    return new Decision<>(
+                            decision.records(),
+                            CompletableFuture.completedFuture(decision.answer()),
+                            needsConfirmation);
                 });
         return here.follow(there.follow(decided)).thenCompose(answer -> {
             if (assigned.get()) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Carries decisions about groups out, within bounds, and tells the coordinator of classic groups when one comes or goes.
@@ -29,6 +30,19 @@ record Decider(StateOperations<GroupsState> operations, ClassicCoordinator class
     <T> CompletableFuture<T> decide(String name, Function<Group, Outcome<T>> decision) {
         Attempt<T> attempt = attempt(name, decision);
         return attempt.follow(operations.decide(name, attempt::decide));
+    }
+
+    /**
+     * The same as {@link #decide(String, Function)}, without the cost of a confirmation for some answers that change nothing.
+     *
+     * @param isHarmless whether an answer does no harm when a replaced leader gives it
+     */
+    <T> CompletableFuture<T> decide(String name, Function<Group, Outcome<T>> decision, Predicate<T> isHarmless) {
+        Attempt<T> attempt = attempt(name, decision);
+        return attempt.follow(operations.decide(name, state -> {
+            Decision<T> decided = attempt.decide(state);
+            return isHarmless.test(decided.answer()) ? decided.unconfirmed() : decided;
+        }));
     }
 
     /** A decision that the caller brings to the state's thread. */
@@ -72,7 +86,7 @@ record Decider(StateOperations<GroupsState> operations, ClassicCoordinator class
     }
 
     private CompletableFuture<Boolean> rebalanceSoon(String name) {
-        return operations.read(state -> {
+        return operations.readUnconfirmed(state -> {
             classic.rebalanceSoon(name);
             return true;
         });

@@ -135,13 +135,21 @@ public final class GroupCoordinator {
                     group,
                     state -> request.memberEpoch() == GroupHeartbeat.JOIN
                             ? migration.upgrading(state, decision)
-                            : migration.downgrading(state, decision.apply(state)));
+                            : migration.downgrading(state, decision.apply(state)),
+                    result -> tellsNothingNew(request, result));
             return answer.whenComplete((result, failure) -> {
                 if (failure == null && request.memberEpoch() >= GroupHeartbeat.JOIN) {
                     sessions.confirmed(group, member, request.owned().map(PartitionSets::copyOf));
                 }
             });
         });
+    }
+
+    /** Most heartbeats are answered so. A member that a replaced leader keeps quiet for a moment is still fenced when it commits. */
+    private static boolean tellsNothingNew(GroupHeartbeat request, GroupHeartbeat.Result result) {
+        return request.memberEpoch() > GroupHeartbeat.JOIN
+                && result.memberEpoch() == request.memberEpoch()
+                && result.assignment().isEmpty();
     }
 
     /** Joins a classic group; {@link ClassicCoordinator#join} says how it fails. */
@@ -207,6 +215,11 @@ public final class GroupCoordinator {
         return transactional.end(marker);
     }
 
+    /** The offsets that wait for the end of transactions on this replica. Not confirmed: some may have ended, and some may be missing. */
+    public CompletableFuture<List<WaitingOffsets>> waitingOffsets() {
+        return operations.readUnconfirmed(WaitingOffsets::in);
+    }
+
     /** Reads offsets. */
     public CompletableFuture<FetchOffsets.Result> fetch(FetchOffsets request) {
         return query(request.group(), group -> offsets.fetch(group, request));
@@ -231,13 +244,13 @@ public final class GroupCoordinator {
             return CompletableFuture.failedFuture(
                     translated(new RequestException(ErrorCode.NOT_LEADER, "this replica does not lead")));
         }
-        return operations.read(descriptions::list);
+        return checked(() -> operations.readConfirmed(descriptions::list));
     }
 
     /** All groups with their committed offsets, for figures of lag: leadership is not confirmed. None while this replica does not lead. */
     public CompletableFuture<List<DescribeUsage.Group>> usage() {
         return operations.isLeaderReady()
-                ? operations.read(state -> descriptions.list(state).groups().stream()
+                ? operations.readUnconfirmed(state -> descriptions.list(state).groups().stream()
                         .map(brief -> usageOf(brief, state))
                         .toList())
                 : CompletableFuture.completedFuture(List.of());

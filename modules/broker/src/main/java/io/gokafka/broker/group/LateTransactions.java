@@ -1,6 +1,7 @@
 package io.gokafka.broker.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.broker.group.state.Group;
 import io.gokafka.broker.group.state.GroupsState;
 import io.gokafka.broker.group.state.PendingOffset;
@@ -49,6 +50,21 @@ final class LateTransactions {
         for (String message : messages) {
             LOG.log(System.Logger.Level.WARNING, message);
         }
+    }
+
+    /** Logs the offsets that a marker drops because they belong to an earlier transaction of its producer. */
+    static void reportDropped(Group group, TransactionMarker marker) {
+        long own = OffsetDecisions.transactionOf(group, marker);
+        group.pending().of(marker.producerId()).forEach((partition, pending) -> {
+            if (pending.transaction() < own) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        WaitingOffsets.dropped(
+                                group.name(),
+                                partition,
+                                pending.offset().offset().offset()));
+            }
+        });
     }
 
     private static Optional<String> message(Group group, long now) {

@@ -95,7 +95,7 @@ final class Maintenance {
         Set<String> names = membership.topics().names();
         boolean topicsToo = names != namesSeen || clock.isPast(topicsDue.get());
         return operations
-                .read(state -> groupsToMaintain(state, topicsToo))
+                .readUnconfirmed(state -> groupsToMaintain(state, topicsToo))
                 .thenCompose(groups -> all(groups, this::maintain))
                 .thenRun(() -> {
                     if (topicsToo) {
@@ -147,7 +147,7 @@ final class Maintenance {
             return CompletableFuture.completedFuture(null);
         }
         return operations
-                .read(state -> {
+                .readUnconfirmed(state -> {
                     late.report(state);
                     return names(state, group -> upkeep.isDue(group, clock.millis()));
                 })

@@ -67,11 +67,35 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         return new Outcome<>(stored.changes(), Optional.of(stored.answer()));
     }
 
-    /** The end of a transaction; the answer is whether offsets of the group have waited for it. */
+    /**
+     * The end of a transaction; the answer is whether offsets of the group have waited for it.
+     *
+     * <p>A commit makes only the offsets of its own transaction valid. In replay an end covers the producer's earlier transactions too, and
+     * all versions must replay alike. So an abort of the earlier transactions is written first, if they have left offsets.
+     */
     static Outcome<Boolean> end(Group group, TransactionMarker marker) {
-        GroupRecord.End end = new GroupRecord.End(
-                group.name(), marker.producerId(), marker.producerEpoch(), marker.number(), marker.commits());
-        return group.pending().isEndedBy(end) ? new Outcome<>(List.of(end), true) : Outcome.unchanged(false);
+        GroupRecord.End end = endOf(group, marker, marker.number(), marker.commits());
+        if (!group.pending().isEndedBy(end)) {
+            return Outcome.unchanged(false);
+        }
+        long own = transactionOf(group, marker);
+        GroupRecord.End earlier = endOf(group, marker, own - 1, false);
+        boolean hasLeftovers = marker.commits() && own > 1 && group.pending().isEndedBy(earlier);
+        return new Outcome<>(hasLeftovers ? List.of(earlier, end) : List.of(end), true);
+    }
+
+    /** The number of the transaction that a marker ends. A marker without a number ends the producer's latest transaction. */
+    static long transactionOf(Group group, TransactionMarker marker) {
+        return marker.number() != 0
+                ? marker.number()
+                : group.pending().of(marker.producerId()).values().stream()
+                        .mapToLong(PendingOffset::transaction)
+                        .max()
+                        .orElse(0);
+    }
+
+    private static GroupRecord.End endOf(Group group, TransactionMarker marker, long transaction, boolean commits) {
+        return new GroupRecord.End(group.name(), marker.producerId(), marker.producerEpoch(), transaction, commits);
     }
 
     private Outcome<CommitOffsets.Result> store(

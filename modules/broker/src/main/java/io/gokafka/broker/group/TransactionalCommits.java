@@ -5,6 +5,7 @@ import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.group.Permissions.Permission;
+import io.gokafka.broker.group.state.Group;
 import io.gokafka.broker.group.state.GroupsState;
 import io.gokafka.broker.group.state.Outcome;
 import io.gokafka.broker.state.FeatureLevel;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * Offsets that take effect with a transaction (KIP-98, KIP-447). They are stored once the transaction's coordinator has said that this partition
@@ -92,32 +94,47 @@ final class TransactionalCommits {
      * @return completes when readers of the groups' offsets see it. Fails with {@code NOT_LEADER}, or {@code INDETERMINATE}: then the end may come again
      */
     CompletableFuture<Void> end(TransactionMarker marker) {
-        // First the groups with commits under way, then the state: so a commit that is decided meanwhile is found in
-        // one of
-        // them.
+        // First the commits under way, then the state: a commit that is decided meanwhile is in one of the two.
         Set<String> underWay = permissions.end(marker.producerId(), marker.number());
-        return operations
-                .read(state -> {
-                    Set<String> groups = new TreeSet<>(underWay);
-                    groups.addAll(state.groupsWaitingFor(marker.producerId()));
-                    return List.copyOf(groups);
-                })
-                .thenCompose(groups -> end(groups, marker));
+        return operations.readUnconfirmed(state -> waitingFor(marker, state)).thenCompose(waiting -> {
+            waiting.addAll(underWay);
+            return end(waiting, marker);
+        });
     }
 
-    private CompletableFuture<Void> end(List<String> groups, TransactionMarker marker) {
+    /** Ends the transaction in some groups, and then in all others that the confirmed state has. */
+    private CompletableFuture<Void> end(Set<String> groups, TransactionMarker marker) {
         List<CompletableFuture<Boolean>> ends = groups.stream()
-                .map(name -> decider.decide(name, group -> OffsetDecisions.end(group, marker)))
+                .map(name -> decider.decide(name, group -> end(group, marker)))
                 .toList();
         return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
-                .thenCompose(_ -> ends.stream().anyMatch(CompletableFuture::join)
-                        ? CompletableFuture.completedFuture(null)
-                        : confirmNothingWaits());
+                .thenCompose(_ -> stillWaitingFor(marker, ends.stream().anyMatch(CompletableFuture::join)))
+                .thenCompose(left -> left.isEmpty() ? CompletableFuture.completedFuture(null) : end(left, marker));
     }
 
-    /** Nothing was changed, which proves nothing: another replica may lead by now, and have offsets that wait. */
-    private CompletableFuture<Void> confirmNothingWaits() {
-        return operations.readConfirmed(_ -> true).thenAccept(_ -> {});
+    /**
+     * The groups that wait for a marker, by a state that has all that was committed before the marker came.
+     *
+     * @param hasCommitted whether a record for the marker was committed and replayed here, which confirms the state without another round
+     */
+    private CompletableFuture<Set<String>> stillWaitingFor(TransactionMarker marker, boolean hasCommitted) {
+        return hasCommitted
+                ? operations.readUnconfirmed(state -> waitingFor(marker, state))
+                : operations.readConfirmed(state -> waitingFor(marker, state));
+    }
+
+    private static Set<String> waitingFor(TransactionMarker marker, GroupsState state) {
+        return state.groupsWaitingFor(marker.producerId()).stream()
+                .filter(name -> OffsetDecisions.end(state.group(name), marker).answer())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Outcome<Boolean> end(Group group, TransactionMarker marker) {
+        Outcome<Boolean> outcome = OffsetDecisions.end(group, marker);
+        if (outcome.answer()) {
+            LateTransactions.reportDropped(group, marker);
+        }
+        return outcome;
     }
 
     /** Leadership came or went. */

@@ -3,6 +3,7 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.DescribeProducers.Producer;
+import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ public final class HangingTransactions {
     /** Asks the coordinators of transactions. */
     public interface Coordinators {
         /**
-         * The partitions that belong to open transactions of some producers; a producer without one is missing.
+         * The partitions that belong to open transactions of some producers; a producer without one has none, or is missing.
          *
          * @return empty when not every coordinator has answered
          */
@@ -42,7 +43,7 @@ public final class HangingTransactions {
     private final LongSupplier nanos;
     private final Map<Open, Long> seen = new HashMap<>();
 
-    /** The transactions that no coordinator knew at the last look. One look is not enough: a coordinator may have changed while all were asked. */
+    /** The transactions that no coordinator knew at the last look. One look is not enough: a transaction may have ended while the coordinators were asked. */
     private Set<Open> suspected = Set.of();
 
     /**
@@ -99,6 +100,12 @@ public final class HangingTransactions {
     }
 
     private void abort(Open open, Producer producer) {
+        Optional<HostedPartition> partition = hosted.find(
+                        open.partition().topic(), open.partition().partition())
+                .filter(hosting -> isStillOpen(hosting, open));
+        if (partition.isEmpty()) {
+            return;
+        }
         LOG.log(
                 System.Logger.Level.WARNING,
                 "{0}: the transaction of producer {1} that began at offset {2} is aborted, as no coordinator knows of it",
@@ -106,7 +113,13 @@ public final class HangingTransactions {
                 Long.toString(open.producerId()),
                 Long.toString(open.firstOffset()));
         TransactionMarker marker = new TransactionMarker(producer.id(), producer.epoch(), false, 0, 0);
-        var _ = hosted.find(open.partition().topic(), open.partition().partition())
-                .map(partition -> partition.endTransaction(marker));
+        var _ = partition.get().endTransaction(marker);
+    }
+
+    /** The marker ends whichever transaction is open, and asking the coordinators may have taken long. */
+    private static boolean isStillOpen(HostedPartition hosting, Open open) {
+        return hosting instanceof Partition partition
+                && partition.openTransactions().stream()
+                        .anyMatch(p -> p.id() == open.producerId() && p.transactionStart() == open.firstOffset());
     }
 }

@@ -16,6 +16,7 @@ import io.gokafka.broker.group.config.GroupSettings;
 import io.gokafka.broker.hosting.CompactionSchedule;
 import io.gokafka.broker.hosting.GroupServices;
 import io.gokafka.broker.hosting.GroupTicks;
+import io.gokafka.broker.hosting.HangingOffsets;
 import io.gokafka.broker.hosting.HangingTransactions;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.ImageTopics;
@@ -78,6 +79,7 @@ final class BrokerCore implements AutoCloseable {
 
     private static final Duration HANGING_LOOK = Duration.ofMinutes(1);
 
+    private static final Duration HANGING_OFFSETS_LOOK = Duration.ofSeconds(5);
     private static final Duration DISK_LOOK = Duration.ofSeconds(1);
     private static final Duration ORPHAN_SEARCH = Duration.ofMinutes(1);
 
@@ -200,12 +202,12 @@ final class BrokerCore implements AutoCloseable {
         parts.add("transaction ticks", Worker.start("transaction-ticks", GROUP_TICK, () -> {
             var _ = transactionTicks.tick();
         }));
+        KnownTransactions known = new KnownTransactions(metadata::image, peers);
         HangingTransactions hanging = new HangingTransactions(
-                hosted,
-                new KnownTransactions(metadata::image, peers),
-                transactions.services().settings().maxTimeout(),
-                System::nanoTime);
+                hosted, known, transactions.services().settings().maxTimeout(), System::nanoTime);
         parts.add("hanging transactions", Worker.start("hanging-transactions", HANGING_LOOK, hanging::look));
+        HangingOffsets offsets = new HangingOffsets(hosted, known, System::nanoTime);
+        parts.add("hanging offsets", Worker.start("hanging-offsets", HANGING_OFFSETS_LOOK, offsets::look));
         BrokerRemoval removal = new BrokerRemoval(self, metadata, consensus, peers::topicsOf);
         RequestHandlers handlers = new RequestHandlers(
                 cluster,

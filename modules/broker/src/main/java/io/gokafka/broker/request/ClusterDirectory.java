@@ -6,7 +6,9 @@ import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.request.DescribeReplicas;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.transport.ReadAdvice;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.ReplicaReport;
@@ -104,6 +106,29 @@ public final class ClusterDirectory {
             }
         }
         return true;
+    }
+
+    /**
+     * Refuses a list of groups or producers while a partition of their internal topic has no leader. A client joins the lists of all brokers,
+     * and would take what is missing for what does not exist. The brokers with a replica of the partition refuse; all do if none of those is up.
+     *
+     * @param what the partitions coordinate, in the plural
+     * @throws RequestException {@code NO_LEADER}
+     */
+    void checkCoordinated(String internalTopic, String what) {
+        List<Integer> leaderless = metadata.image().topic(internalTopic).stream()
+                .flatMap(topic -> describe(topic).partitions().stream())
+                .filter(p -> p.leader().isEmpty())
+                .filter(p ->
+                        p.replicas().contains(self) || p.replicas().stream().noneMatch(this::isReachable))
+                .map(Metadata.Partition::partition)
+                .toList();
+        if (!leaderless.isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.NO_LEADER,
+                    "the list of " + what + " would be incomplete: partitions " + leaderless + " of " + internalTopic
+                            + " have no leader; try again, or start the brokers that have their replicas");
+        }
     }
 
     /** A topic with its partitions and their leaders. */

@@ -108,10 +108,11 @@ final class GroupHandlers {
                 groups.addAll(groupsOf(g));
             }
         });
+        directory.checkCoordinated(TopicNames.CONSUMER_OFFSETS, "groups");
         return new ListGroups.Result(groups);
     }
 
-    /** A partition that does not lead any more has none, as another broker lists them; one that is about to lead will know them soon. */
+    /** Fails when the coordinator cannot confirm its list: the client may have asked the next coordinator already. */
     private static List<ListGroups.Group> groupsOf(GroupPartition partition) {
         try {
             return partition.coordinator().list().join().groups();
@@ -119,11 +120,7 @@ final class GroupHandlers {
             if (!(e.getCause() instanceof RequestException refused) || refused.code() != ErrorCode.NOT_COORDINATOR) {
                 throw e;
             }
-            if (partition.replica().isLeader()) {
-                throw new RequestException(
-                        ErrorCode.NO_LEADER, "a coordinator is about to take over, and reads its groups; try again");
-            }
-            return List.of();
+            throw new RequestException(ErrorCode.NO_LEADER, "the coordinator of some groups is changing; try again");
         }
     }
 

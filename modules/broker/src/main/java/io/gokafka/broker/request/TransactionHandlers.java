@@ -124,10 +124,11 @@ final class TransactionHandlers {
     private ListTransactions.Result list() {
         List<ListTransactions.Transaction> all = new ArrayList<>();
         transactions.coordinators().here().forEach(coordinator -> all.addAll(producersOf(coordinator)));
+        directory.checkCoordinated(TransactionsState.TOPIC, "transactions");
         return new ListTransactions.Result(all);
     }
 
-    /** A partition that does not lead any more has none, as another broker lists them. */
+    /** Fails when the coordinator cannot confirm its list: other brokers abort transactions that no list has. */
     private static List<ListTransactions.Transaction> producersOf(TransactionCoordinator coordinator) {
         try {
             return coordinator.list().join();

@@ -33,6 +33,12 @@ final class StateFailures {
         return new RequestException(ErrorCode.INTERNAL, "the broker failed; its log says why: " + why);
     }
 
+    /** Whether a refusal says nothing about the state. "There is no such topic" may be retried, but it is a statement. */
+    static boolean onlySaysTryAgain(RequestException refusal) {
+        ErrorCode code = refusal.code();
+        return code.isRetriable() && code != ErrorCode.UNKNOWN_TOPIC && code != ErrorCode.UNKNOWN_TOPIC_ID;
+    }
+
     /** A read changes nothing, so its outcome is never unknown: a leader that is not sure sends the reader to look for one. */
     RequestException ofBarrier(Throwable why) {
         RequestException failure = ofProposal(why);

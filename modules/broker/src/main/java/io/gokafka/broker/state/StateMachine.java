@@ -5,6 +5,7 @@ import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.Snapshot;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -82,7 +83,7 @@ public final class StateMachine<S extends ReplicatedState>
     }
 
     @Override
-    public <T> CompletableFuture<T> read(Function<S, T> query) {
+    public <T> CompletableFuture<T> readUnconfirmed(Function<S, T> query) {
         Pending<T> reading = new Pending<>();
         submit(reading, () -> answer(reading, query));
         return reading.answer;
@@ -211,11 +212,15 @@ public final class StateMachine<S extends ReplicatedState>
             decision = operation.function.apply(state);
             checkLevel(decision.records());
         } catch (RuntimeException e) {
-            operation.fail(failures.ofFunction(e));
+            refuse(operation, failures.ofFunction(e));
             return;
         }
         if (decision.records().isEmpty()) {
-            operation.answer.complete(decision.answer());
+            if (decision.needsConfirmation()) {
+                whenConfirmed(operation, () -> operation.answer.complete(decision.answer()));
+            } else {
+                operation.answer.complete(decision.answer());
+            }
             return;
         }
         RecordBatch batch = batch(decision.records());
@@ -225,6 +230,31 @@ public final class StateMachine<S extends ReplicatedState>
         Proposal proposal = log.propose(batch, role.term());
         var _ = proposal.committed()
                 .whenComplete((entry, fault) -> mailbox.post(() -> settle(operation, entry, fault)));
+    }
+
+    private void refuse(Operation<?> operation, RequestException refusal) {
+        if (StateFailures.onlySaysTryAgain(refusal)) {
+            operation.fail(refusal);
+        } else {
+            whenConfirmed(operation, () -> operation.fail(refusal));
+        }
+    }
+
+    /**
+     * Answers once a majority has confirmed that this replica still leads in the term of the decision. A confirmation in a later term does
+     * not count: another leader may have changed the state in between.
+     */
+    private void whenConfirmed(Operation<?> operation, Runnable answer) {
+        long term = role.term();
+        confirmedReads.add(
+                () -> {
+                    if (role.term() == term) {
+                        answer.run();
+                    } else {
+                        operation.fail(failures.notLeader());
+                    }
+                },
+                fault -> operation.fail(failures.ofBarrier(fault)));
     }
 
     /** A broker that cannot read a record stops: so it is a defect to write one too early. */

@@ -13,8 +13,7 @@ import java.util.function.Supplier;
 /**
  * Carries decisions about producers out.
  *
- * <p>An answer comes from what is committed: either its change has just been, or the leader has confirmed that it leads still. A coordinator that was
- * deposed would otherwise answer for a transaction that has ended, or refuse a producer that another one has accepted.
+ * <p>Partitions are told of an outcome only after the outcome is committed.
  *
  * <p>Threading: safe for use by several threads.
  *
@@ -32,7 +31,7 @@ record Decider(StateOperations<TransactionsState> operations, Ends ends, int max
     private sealed interface Verdict<T> {
         record Stored<T>(TransactionalProducer producer, T answer) implements Verdict<T> {}
 
-        record Unconfirmed<T>() implements Verdict<T> {}
+        record Unchanged<T>(T answer) implements Verdict<T> {}
 
         record NeedsId<T>() implements Verdict<T> {}
     }
@@ -55,27 +54,20 @@ record Decider(StateOperations<TransactionsState> operations, Ends ends, int max
                         var _ = ends.tell(producer); // the outcome is decided by now
                         yield CompletableFuture.completedFuture(answer);
                     }
-                    case Verdict.Unconfirmed<T>() -> confirm(id, rule, newId, freshId);
+                    case Verdict.Unchanged<T>(T answer) -> CompletableFuture.completedFuture(answer);
                     case Verdict.NeedsId<T>() ->
                         newId.get().thenCompose(fresh -> decide(id, rule, newId, OptionalLong.of(fresh)));
                 });
     }
 
     private <T> Decision<Verdict<T>> attempt(TransactionsState state, String id, Rule<T> rule, OptionalLong freshId) {
-        Step<T> step;
-        try {
-            step = rule.decide(state.producer(id).map(ends::seen), freshId);
-        } catch (RequestException e) {
-            if (e.code().isRetriable()) {
-                throw e;
-            }
-            return Decision.unchanged(new Verdict.Unconfirmed<>());
-        }
+        Step<T> step = rule.decide(state.producer(id).map(ends::seen), freshId);
         if (step.answer().isEmpty()) {
-            return Decision.unchanged(new Verdict.NeedsId<>());
+            return Decision.<Verdict<T>>unchanged(new Verdict.NeedsId<>())
+                    .unconfirmed(); // is decided again with the id
         }
         if (step.change().isEmpty()) {
-            return Decision.unchanged(new Verdict.Unconfirmed<>());
+            return Decision.unchanged(new Verdict.Unchanged<>(step.answer().get()));
         }
         if (state.producer(id).isEmpty() && state.producers().size() >= maxIds) {
             throw new RequestException(
@@ -87,15 +79,5 @@ record Decider(StateOperations<TransactionsState> operations, Ends ends, int max
         return new Decision<>(
                 List.of(ProducerCodec.encode(changed)),
                 new Verdict.Stored<>(changed, step.answer().get()));
-    }
-
-    /** The same for what changes nothing, on a state that is certainly the latest. */
-    private <T> CompletableFuture<T> confirm(
-            String id, Rule<T> rule, Supplier<CompletableFuture<Long>> newId, OptionalLong freshId) {
-        return operations
-                .readConfirmed(state -> rule.decide(state.producer(id).map(ends::seen), freshId))
-                .thenCompose(step -> step.change().isEmpty() && step.answer().isPresent()
-                        ? CompletableFuture.completedFuture(step.answer().get())
-                        : decide(id, rule, newId, freshId));
     }
 }

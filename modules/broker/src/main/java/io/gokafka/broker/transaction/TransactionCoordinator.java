@@ -173,7 +173,7 @@ public final class TransactionCoordinator {
 
     private CompletableFuture<Void> awaitEnd(String id, long nanos) {
         return operations
-                .read(state -> state.producer(id).map(producer -> ends.await(producer, nanos)))
+                .readUnconfirmed(state -> state.producer(id).map(producer -> ends.await(producer, nanos)))
                 .thenCompose(end -> end.orElseGet(() -> CompletableFuture.completedFuture(null)));
     }
 

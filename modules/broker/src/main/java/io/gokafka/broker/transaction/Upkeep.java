@@ -66,7 +66,7 @@ final class Upkeep {
             return CompletableFuture.completedFuture(null);
         }
         return operations
-                .read(this::look)
+                .readUnconfirmed(this::look)
                 .thenCompose(changes -> CompletableFuture.allOf(changes.stream()
                         .map(change -> operations.decide(change.producer.transactionalId(), change::decide))
                         .toArray(CompletableFuture<?>[]::new)))

@@ -56,7 +56,7 @@ final class InMemoryOperations implements StateOperations<GroupsState> {
     }
 
     @Override
-    public <T> CompletableFuture<T> read(Function<GroupsState, T> query) {
+    public <T> CompletableFuture<T> readUnconfirmed(Function<GroupsState, T> query) {
         return CompletableFuture.completedFuture(query.apply(state));
     }
 

@@ -134,6 +134,22 @@ final class TransactionalCommitsTest {
         assertEquals(written, world.operations.logSize());
     }
 
+    /** An earlier version has acknowledged the abort of the first transaction without applying it. */
+    @Test
+    void aCommitMakesOnlyTheOffsetsOfItsOwnTransactionValid() {
+        result(commit(A, ZERO, 1000));
+        result(commit("other", A, ZERO, 1000));
+        numbers.set(0, 2L);
+        result(commit(A, ONE, 5));
+
+        end(A, 2, true);
+        world.failOver();
+
+        assertEquals(Map.of(ONE, 5L), offsets());
+        assertEquals(Map.of(), offsets("other"));
+        assertEquals(Set.of(), world.operations.state().groupsWaiting());
+    }
+
     @Test
     void anOperatorsEndOfWhateverIsOpenEndsIt() {
         result(commit(A, ZERO, 7));

@@ -74,7 +74,11 @@ final class GroupPartitionTest {
     void awaitReady() {
         Await.until(
                 "the coordinator is ready",
-                () -> !partition.coordinator().list().isCompletedExceptionally());
+                () -> partition
+                        .coordinator()
+                        .list()
+                        .handle((list, fault) -> fault == null)
+                        .join());
     }
 
     @AfterEach
@@ -123,6 +127,54 @@ final class GroupPartitionTest {
                 RequestException.class,
                 assertThrows(CompletionException.class, ended::join).getCause());
         assertEquals(ErrorCode.NOT_LEADER, refused.code());
+    }
+
+    /** The marker is looked at before the new leader has replayed the offsets, and confirmed afterwards. */
+    @Test
+    void aMarkerThatComesWhileANewLeaderReplaysIsApplied() {
+        log.holdCommits();
+        long before = log.status().commitIndex();
+        var _ = commit();
+        Await.until(
+                "the offsets are in the log",
+                () -> partition.replica().log().bounds().lastIndex() > before);
+        log.follow(Optional.empty());
+        log.lead();
+        CompletableFuture<Void> ended;
+        try (Pause _ = new Pause()) {
+            ended = partition.endTransaction(COMMITTED);
+            log.commitsAtOnce();
+            log.commit();
+        }
+
+        Await.result(ended);
+        assertEquals(Map.of(PARTITION, 7L), offsets());
+    }
+
+    /** Holds the thread of the partition's state, so that what is asked meanwhile runs in the order of asking. */
+    private final class Pause implements AutoCloseable {
+        private final CompletableFuture<Boolean> over = new CompletableFuture<>();
+
+        Pause() {
+            Thread test = Thread.currentThread();
+            CompletableFuture<Boolean> holds;
+            do {
+                CompletableFuture<Boolean> attempt = new CompletableFuture<>();
+                holds = attempt;
+                var _ = partition.coordinator().waitingOffsets().thenRun(() -> {
+                    boolean isStateThread = !Thread.currentThread().equals(test);
+                    attempt.complete(isStateThread);
+                    if (isStateThread) {
+                        over.join();
+                    }
+                });
+            } while (!holds.join());
+        }
+
+        @Override
+        public void close() {
+            over.complete(true);
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.gokafka.broker.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.Test;
 
 final class GroupHandlersTest {
     private static final String GROUP = "readers";
+
+    private static final BrokerId OTHER = new BrokerId("other");
 
     private final BrokerWorld world = new BrokerWorld();
 
@@ -67,7 +70,8 @@ final class GroupHandlersTest {
     @Test
     void groupsAreListedByWhoeverLeadsTheirPartition() {
         assertEquals(List.of(GROUP), listed());
-        partition().follow(Optional.empty());
+        world.join(OTHER);
+        partition().follow(Optional.of(OTHER));
         assertEquals(List.of(), listed());
     }
 
@@ -82,5 +86,19 @@ final class GroupHandlersTest {
                 "the new leader has read its groups",
                 () -> failure(new ListGroups()).isEmpty());
         assertEquals(List.of(GROUP), listed());
+    }
+
+    @Test
+    void noListLacksTheGroupsOfAPartitionWithoutALeader() {
+        partition().follow(Optional.empty());
+
+        assertEquals(Optional.of(ErrorCode.NO_LEADER), failure(new ListGroups()));
+    }
+
+    @Test
+    void aCoordinatorThatWasReplacedListsNothing() {
+        partition().becomeStale();
+
+        assertEquals(Optional.of(ErrorCode.NO_LEADER), failure(new ListGroups()));
     }
 }

@@ -80,7 +80,7 @@ final class StateMachineTest {
     }
 
     private Map<String, Integer> counts() {
-        return Await.result(machine.read(state -> Map.copyOf(state.counts)));
+        return Await.result(machine.readUnconfirmed(state -> Map.copyOf(state.counts)));
     }
 
     private static ErrorCode code(CompletableFuture<?> failed) {
@@ -151,10 +151,36 @@ final class StateMachineTest {
     }
 
     @Test
-    void anAnswerWithoutAChangeIsGivenAtOnce() {
+    void anAnswerWithoutAChangeWaitsForNoCommit() {
         group.holdCommits();
         assertEquals("same", Await.result(machine.decide("a", state -> Decision.unchanged("same"))));
         assertEquals(1, replica.log().bounds().lastIndex());
+    }
+
+    @Test
+    void aLeaderThatWasReplacedNeitherAnswersNorRefuses() {
+        group.becomeStale();
+
+        assertEquals(ErrorCode.NOT_LEADER, code(machine.decide("a", _ -> Decision.unchanged("same"))));
+        for (ErrorCode verdict : List.of(ErrorCode.TOPIC_EXISTS, ErrorCode.UNKNOWN_TOPIC)) {
+            assertEquals(ErrorCode.NOT_LEADER, code(machine.decide("a", _ -> {
+                throw new RequestException(verdict, "no");
+            })));
+        }
+        assertEquals(
+                "same",
+                Await.result(machine.decide("a", _ -> Decision.unchanged("same").unconfirmed())));
+    }
+
+    @Test
+    void aConfirmationInALaterTermConfirmsNoDecision() {
+        CompletableFuture<String> answer = machine.decide("a", _ -> {
+            group.follow(Optional.of(new BrokerId("other")));
+            group.lead();
+            return Decision.unchanged("of the earlier term");
+        });
+
+        assertEquals(ErrorCode.NOT_LEADER, code(answer));
     }
 
     @Test
@@ -179,7 +205,7 @@ final class StateMachineTest {
         CompletableFuture<Integer> broken = machine.decide("a", state -> {
             throw new IllegalArgumentException("defect");
         });
-        CompletableFuture<Integer> brokenQuery = machine.read(state -> {
+        CompletableFuture<Integer> brokenQuery = machine.readUnconfirmed(state -> {
             throw new IllegalArgumentException("defect");
         });
         assertEquals(ErrorCode.TOPIC_EXISTS, code(refused));
@@ -213,7 +239,7 @@ final class StateMachineTest {
         assertEquals(ErrorCode.INDETERMINATE, code(proposed));
         assertEquals(ErrorCode.UNAVAILABLE, code(waits));
         assertEquals(ErrorCode.UNAVAILABLE, code(add("b")));
-        assertEquals(ErrorCode.UNAVAILABLE, code(machine.read(state -> 1)));
+        assertEquals(ErrorCode.UNAVAILABLE, code(machine.readUnconfirmed(state -> 1)));
     }
 
     @Test

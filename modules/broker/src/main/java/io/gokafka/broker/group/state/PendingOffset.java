@@ -9,7 +9,10 @@ package io.gokafka.broker.group.state;
  * @param offset the offset
  */
 public record PendingOffset(long producerId, short producerEpoch, long transaction, StoredOffset offset) {
-    /** Whether its transaction is the one that ended: the end of an earlier one may come again, and late. */
+    /**
+     * Whether an end covers this offset: the end of its transaction does, and the end of a later one. Stored records mean this in all
+     * versions, so the rule cannot change.
+     */
     public boolean isEndedBy(GroupRecord.End end) {
         return producerId == end.producerId()
                 && producerEpoch <= end.producerEpoch()

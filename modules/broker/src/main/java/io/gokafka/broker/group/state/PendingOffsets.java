@@ -46,6 +46,17 @@ public final class PendingOffsets {
         return Collections.unmodifiableList(byPartition.getOrDefault(partition, List.of()));
     }
 
+    /** The offsets of a producer, by partition. */
+    public Map<TopicPartition, PendingOffset> of(long producerId) {
+        Map<TopicPartition, PendingOffset> found = new TreeMap<>();
+        for (TopicPartition partition : byProducer.getOrDefault(producerId, Set.of())) {
+            of(partition).stream()
+                    .filter(offset -> offset.producerId() == producerId)
+                    .forEach(offset -> found.put(partition, offset));
+        }
+        return found;
+    }
+
     public boolean has(TopicPartition partition) {
         return byPartition.containsKey(partition);
     }
