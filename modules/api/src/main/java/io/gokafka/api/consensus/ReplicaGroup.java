@@ -26,6 +26,11 @@ public interface ReplicaGroup extends AutoCloseable {
     /** No term in particular. */
     long ANY_TERM = -1;
 
+    /** Whether a replica was made to {@linkplain #leadAlone lead alone} after one term, up to a later one: that skips more than 32,768 terms. */
+    static boolean wasLedAloneBetween(long term, long laterTerm) {
+        return laterTerm - term > 1 << 15;
+    }
+
     /**
      * Proposes an entry. Batches that one thread proposes are appended in that order. Blocks for a while when too much is in
      * flight, so that callers are slowed down rather than memory filled.
@@ -38,6 +43,17 @@ public interface ReplicaGroup extends AutoCloseable {
      *     {@link ConsensusException.NotLeader}; after waiting in vain for room, with {@link ConsensusException.Overloaded}
      */
     Proposal propose(RecordBatch batch, long expectedTerm);
+
+    /**
+     * As {@link #propose(RecordBatch, long)}, but the entry is also appended in a later term if this replica has led without interruption
+     * since {@code term}, as it does through a {@linkplain #changeVoters change of voters}. Nothing but this replica's own proposals and the
+     * group's own entries has changed its log then, and no proposal of this kind has failed for its term. By default only {@code term} itself counts.
+     *
+     * @param term a term in which the caller knows this replica to have led
+     */
+    default Proposal proposeIfLedSince(RecordBatch batch, long term) {
+        return propose(batch, term);
+    }
 
     /** Proposes an entry that is good in any term. */
     default Proposal propose(RecordBatch batch) {

@@ -115,8 +115,8 @@ final class InSyncReplicas {
 
     private boolean isOver(Waiting waiting) {
         Optional<GroupStatus> status = replica.status();
-        // The group's word is ahead of what the replica was told.
-        boolean leads = status.filter(GroupStatus::isLeader).isPresent() && replica.leadsIn(waiting.entry.term());
+        // The entry is committed, so the leader of any later term has it at the same index.
+        boolean leads = status.filter(GroupStatus::isLeader).isPresent();
         if (leads
                 && holders(status.get(), waiting.index)
                         >= Math.min(waiting.needed, status.get().voters().size())) {

@@ -26,23 +26,26 @@ final class MarkerWriter {
     private final PartitionServices services;
     private final ReentrantLock turns;
     private final TransactionGate gate;
+    private final CheckedProposals proposals;
 
     /**
      * Writes to the partition of a {@link PartitionWriter}.
      *
-     * @param turns its lock, which guards the gate
+     * @param turns its lock, which guards the gate and the proposals
      */
     MarkerWriter(
             Replica replica,
             StateTracker tracker,
             PartitionServices services,
             ReentrantLock turns,
-            TransactionGate gate) {
+            TransactionGate gate,
+            CheckedProposals proposals) {
         this.replica = replica;
         this.tracker = tracker;
         this.services = services;
         this.turns = turns;
         this.gate = gate;
+        this.proposals = proposals;
     }
 
     /** Completes when the marker is committed, now or before. */
@@ -58,14 +61,14 @@ final class MarkerWriter {
                 return CompletableFuture.failedFuture(
                         new ConsensusException.NotLeader(replica.role().leader()));
             }
-            gate.enterTerm(leader.term());
+            gate.enterTerm(proposals.beginCheck(leader));
             Optional<TransactionGate.Ending> underWay = gate.ending(marker.producerId());
             if (underWay.isPresent()) {
                 return underWay.get().number() == marker.number()
                         ? committed(underWay.get().proposal())
                         : refused(ErrorCode.OVERLOADED, "another marker of the same producer is on its way");
             }
-            return isRepeated(marker) ? allCommitted(leader.term()) : append(marker, leader.term());
+            return isRepeated(marker) ? allCommitted(leader.term()) : append(marker);
         } finally {
             turns.unlock();
         }
@@ -100,13 +103,13 @@ final class MarkerWriter {
         if (!(replica.role() instanceof Role.Leader leader)) {
             return;
         }
-        gate.enterTerm(leader.term());
+        gate.enterTerm(proposals.beginCheck(leader));
         boolean isForgotten = tracker.transactions()
                 .open(later.id())
                 .filter(open -> open.epoch() < later.epoch())
                 .isPresent();
         if (isForgotten && gate.ending(later.id()).isEmpty()) {
-            var _ = append(new TransactionMarker(later.id(), later.epoch(), false, 0, 0), leader.term());
+            var _ = append(new TransactionMarker(later.id(), later.epoch(), false, 0, 0));
         }
     }
 
@@ -121,8 +124,8 @@ final class MarkerWriter {
                 });
     }
 
-    private CompletableFuture<Void> append(TransactionMarker marker, long term) {
-        Proposal proposal = replica.propose(marker.toBatch(timeOf(marker)), term);
+    private CompletableFuture<Void> append(TransactionMarker marker) {
+        Proposal proposal = proposals.propose(marker.toBatch(timeOf(marker)));
         gate.ends(marker, proposal);
         return committed(proposal);
     }

@@ -47,7 +47,8 @@ public final class PartitionWriter {
     private final InSyncReplicas inSync;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final SequenceGate gate = new SequenceGate();
-    private final Newcomers newcomers = new Newcomers();
+    private final SequenceGaps gaps;
+    private final CheckedProposals proposals;
     private final TransactionGate transactions = new TransactionGate();
     private final MarkerWriter markers;
 
@@ -58,7 +59,9 @@ public final class PartitionWriter {
             PartitionServices services,
             Supplier<TopicConfig> config) {
         this.name = name;
-        this.markers = new MarkerWriter(replica, tracker, services, lock, transactions);
+        this.gaps = new SequenceGaps(replica, tracker, services);
+        this.proposals = new CheckedProposals(replica);
+        this.markers = new MarkerWriter(replica, tracker, services, lock, transactions, proposals);
         this.replica = replica;
         this.tracker = tracker;
         this.logStart = tracker::logStart;
@@ -75,12 +78,26 @@ public final class PartitionWriter {
     /** Appends a batch; the same with the transaction that it belongs to, if it is transactional. */
     public CompletableFuture<Produce.Result> produce(
             RecordBatch batch, Acks acks, Duration timeout, Optional<TransactionRef> transaction) {
+        long now = services.clock().millis();
+        if (batch.producerId() == RecordBatch.NO_PRODUCER_ID) {
+            return append(batch, acks, timeout, transaction, now);
+        }
+        gaps.arrived(batch, now);
+        try {
+            return append(batch, acks, timeout, transaction, now);
+        } catch (RuntimeException refusal) {
+            gaps.refused(batch);
+            throw refusal;
+        }
+    }
+
+    private CompletableFuture<Produce.Result> append(
+            RecordBatch batch, Acks acks, Duration timeout, Optional<TransactionRef> transaction, long now) {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new RequestException(ErrorCode.INVALID_REQUEST, "the timeout of a produce request is more than 0");
         }
         Duration wait = Deadlines.within(timeout);
         TopicConfig topic = config.get();
-        long now = services.clock().millis();
         BatchRules.check(batch, topic, now);
         if (batch.isTransactional() && transaction.isEmpty()) {
             throw new RequestException(
@@ -136,13 +153,8 @@ public final class PartitionWriter {
     }
 
     private Proposal proposeOnce(Submission submission) {
-        long producerId = submission.producerId();
-        if (tracker.producers().get(producerId).isEmpty()) {
-            newcomers.arrived(submission.batch(), services.clock().millis());
-        } else {
-            newcomers.forget(producerId);
-        }
         if (!takeTurn(submission.patience())) {
+            gaps.refused(submission.batch());
             return Proposal.failed(new ConsensusException.Overloaded(
                     replica.id() + " cannot take more at the moment: others wait before this batch; try again later"));
         }
@@ -165,15 +177,18 @@ public final class PartitionWriter {
             return Proposal.failed(
                     new ConsensusException.NotLeader(replica.role().leader()));
         }
-        gate.enterTerm(leader.term());
-        transactions.enterTerm(leader.term());
+        long checkedTerm = proposals.beginCheck(leader);
+        gate.enterTerm(checkedTerm);
+        transactions.enterTerm(checkedTerm);
         SequenceGate.Verdict verdict = gate.check(batch, tracker.producers()::get);
         return switch (verdict) {
-            case SequenceGate.Verdict.Next() -> proposeNext(submission, leader.term());
-            case SequenceGate.Verdict.InFlight(Proposal proposal) -> proposal;
-            case SequenceGate.Verdict.Appended(long base, long next) -> repeated(base, next, leader);
-            case SequenceGate.Verdict.OutOfOrder(int expected) -> throw outOfOrder(batch, expected);
-            case SequenceGate.Verdict.Unknown() -> proposeInTheMiddle(submission, leader.term());
+            case SequenceGate.Verdict.Next() -> proposeNext(submission);
+            case SequenceGate.Verdict.InFlight(Proposal proposal) -> taken(batch, proposal);
+            case SequenceGate.Verdict.Appended(long base, long next) -> taken(batch, repeated(base, next, leader));
+            case SequenceGate.Verdict.OutOfOrder(int expected) ->
+                gaps.ofKnownProducer(submission, expected, leader.term()).orElseGet(() -> proposeNext(submission));
+            case SequenceGate.Verdict.Unknown() ->
+                gaps.ofUnknownProducer(submission, leader.term()).orElseGet(() -> proposeNext(submission));
             case SequenceGate.Verdict.Fenced(short current) ->
                 throw new RequestException(
                         ErrorCode.PRODUCER_FENCED,
@@ -182,31 +197,11 @@ public final class PartitionWriter {
         };
     }
 
-    private Proposal proposeInTheMiddle(Submission submission, long term) {
-        RecordBatch batch = submission.batch();
-        if (newcomers.beginsWithItsFirst(batch.producerId())) {
-            throw outOfOrder(batch, 0);
+    private Proposal taken(RecordBatch batch, Proposal proposal) {
+        if (!proposal.committed().isCompletedExceptionally()) {
+            gaps.taken(batch);
         }
-        if (!newcomers.mayBegin(batch)) {
-            return refusedAfter(
-                    submission.patience().dividedBy(2),
-                    new RequestException(
-                            ErrorCode.OVERLOADED,
-                            "producer " + batch.producerId()
-                                    + " is not known here, and may have sent a batch before that with sequence "
-                                    + batch.baseSequence() + ": nothing was written; try again"));
-        }
-        return proposeNext(submission, term);
-    }
-
-    /** Clients shall not come again at once. */
-    private Proposal refusedAfter(Duration atMost, RequestException why) {
-        CompletableFuture<Proposal.Entry> refused = services.background()
-                .orTimeout(new CompletableFuture<Proposal.Entry>(), Deadlines.shorter(atMost, Newcomers.PAUSE))
-                .exceptionally(timeIsUp -> {
-                    throw why;
-                });
-        return new Proposal(refused, refused);
+        return proposal;
     }
 
     private boolean takeTurn(Duration wait) {
@@ -218,7 +213,7 @@ public final class PartitionWriter {
         }
     }
 
-    private Proposal proposeNext(Submission submission, long term) {
+    private Proposal proposeNext(Submission submission) {
         RecordBatch batch = submission.batch();
         if (batch.isTransactional()) {
             if (!transactions.isOpen(batch, tracker.transactions())) {
@@ -231,13 +226,14 @@ public final class PartitionWriter {
                     "producer " + batch.producerId()
                             + " has an open transaction here: its records have to belong to it");
         }
-        long producerId = batch.producerId();
-        Proposal proposal = replica.propose(batch, term);
+        Proposal proposal = taken(batch, proposals.propose(batch));
         gate.proposed(batch, proposal);
-        // On success the log's table has the batch. On failure it must not count: the next batch is then found out of
-        // order, and
-        // the producer begins again with the one that failed.
-        var _ = proposal.committed().whenComplete((entry, fault) -> gate.settled(producerId, proposal));
+        var _ = proposal.committed().whenComplete((entry, fault) -> {
+            if (fault != null) {
+                gaps.refused(batch); // before the gate forgets the batch, which makes the next one out of order
+            }
+            gate.settled(batch.producerId(), proposal);
+        });
         return proposal;
     }
 
@@ -271,7 +267,7 @@ public final class PartitionWriter {
             if (fault.isPresent()) {
                 transactions.forget(question);
                 RuntimeException why = TransactionFaults.ofProduce(fault.get());
-                question.waiting().forEach(waiting -> waiting.fail(why));
+                question.waiting().forEach(waiting -> refuse(waiting, why));
             } else {
                 confirmed(question);
             }
@@ -293,8 +289,13 @@ public final class PartitionWriter {
         try {
             waiting.follow(inOrder(waiting.batch()));
         } catch (RuntimeException refused) {
-            waiting.fail(refused);
+            refuse(waiting, refused);
         }
+    }
+
+    private void refuse(TransactionGate.Waiting waiting, RuntimeException why) {
+        gaps.refused(waiting.batch().batch());
+        waiting.fail(why);
     }
 
     /** A batch that is in the log already is acknowledged when it is committed, like any other. */
@@ -309,13 +310,6 @@ public final class PartitionWriter {
                     return entry;
                 });
         return new Proposal(CompletableFuture.completedFuture(entry), committed);
-    }
-
-    private static RequestException outOfOrder(RecordBatch batch, int expected) {
-        return new RequestException(
-                ErrorCode.OUT_OF_ORDER_SEQUENCE,
-                "batch of producer " + batch.producerId() + " has sequence " + batch.baseSequence() + " where "
-                        + expected + " must follow");
     }
 
     private CompletableFuture<Produce.Result> answer(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The idempotent producers of a log: a function of the batches in it, but for those that are forgotten: beyond
  * {@link #MAX_PRODUCERS} those that have been silent longest, and those that have been silent for very long. What is forgotten
- * may differ from replica to replica; {@link Newcomers} has what becomes of a producer that is not known any more. A producer with an open
+ * may differ from replica to replica; {@link SequenceGaps} has what becomes of a producer that is not known any more. A producer with an open
  * transaction is not forgotten.
  *
  * <p>Threading: safe for use by several threads.

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -188,6 +189,15 @@ public final class Replica implements ReplicaListener, AutoCloseable {
 
     /** Proposes an entry; see {@link ReplicaGroup#propose}. */
     public Proposal propose(RecordBatch batch, long expectedTerm) {
+        return proposeTo(open -> open.propose(batch, expectedTerm));
+    }
+
+    /** Proposes an entry that survives a change of voters; see {@link ReplicaGroup#proposeIfLedSince}. */
+    Proposal proposeIfLedSince(RecordBatch batch, long term) {
+        return proposeTo(open -> open.proposeIfLedSince(batch, term));
+    }
+
+    private Proposal proposeTo(Function<ReplicaGroup, Proposal> proposing) {
         ReplicaGroup open = group;
         Throwable why = fault.get();
         if (why != null) {
@@ -196,7 +206,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         if (open == null) {
             return Proposal.failed(new ConsensusException.NotLeader(Optional.empty()));
         }
-        return open.propose(batch, expectedTerm);
+        return proposing.apply(open);
     }
 
     /** Confirms that this replica leads; see {@link ReplicaGroup#readBarrier}. */

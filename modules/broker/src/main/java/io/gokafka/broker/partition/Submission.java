@@ -12,8 +12,4 @@ import java.util.Optional;
  * @param transaction the transaction that it belongs to
  * @param patience how long its producer waits
  */
-record Submission(RecordBatch batch, Optional<TransactionRef> transaction, Duration patience) {
-    long producerId() {
-        return batch.producerId();
-    }
-}
+record Submission(RecordBatch batch, Optional<TransactionRef> transaction, Duration patience) {}

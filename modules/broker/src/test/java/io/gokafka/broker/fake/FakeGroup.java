@@ -21,9 +21,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** A group of one replica whose commits, roles and failures a test decides. Callbacks come on the thread that causes them. */
 public final class FakeGroup implements ReplicaGroup {
@@ -43,6 +45,8 @@ public final class FakeGroup implements ReplicaGroup {
     private boolean takesSnapshots = true;
     private boolean isStale;
     private long term;
+    private long ledSince;
+    private @Nullable Deque<Runnable> queued;
     private long commitIndex;
     private long highWatermark;
     private boolean closed;
@@ -64,12 +68,38 @@ public final class FakeGroup implements ReplicaGroup {
     /** The replica leads from now on, in a new term; its first entry is committed unless commits are held. */
     public synchronized void lead() {
         term++;
+        ledSince = term;
         RecordBatch first = new ControlBatch(ControlBatch.Type.LEADER_CHANGE, new byte[0]).toBatch(1);
         long index = log().bounds().lastIndex() + 1;
         role = new Role.Leader(term, self, index);
         listener.onRole(role);
         append(first);
         commitIfAtOnce();
+    }
+
+    /** The leader begins to change the voters: proposals wait, in their order, for {@link #endChangeOfVoters}. */
+    public synchronized void beginChangeOfVoters() {
+        queued = new ArrayDeque<>();
+    }
+
+    /** The same replica leads the next term. What waited is appended by {@link #appendQueued}. */
+    public synchronized void endChangeOfVoters() {
+        long since = ledSince;
+        lead();
+        ledSince = since;
+    }
+
+    /** Appends the proposals that have waited. */
+    public synchronized void appendQueued() {
+        Deque<Runnable> all = Objects.requireNonNull(queued);
+        queued = null;
+        all.forEach(Runnable::run);
+    }
+
+    /** The replica leads alone, in a term far above the last. */
+    public synchronized void recover() {
+        term += 1 << 16;
+        lead();
     }
 
     /** Another replica leads, or none; what was not committed has an unknown outcome. */
@@ -211,16 +241,29 @@ public final class FakeGroup implements ReplicaGroup {
 
     @Override
     public Proposal propose(RecordBatch batch, long expectedTerm) {
+        return propose(batch, () -> expectedTerm == ANY_TERM || expectedTerm == role.term());
+    }
+
+    @Override
+    public Proposal proposeIfLedSince(RecordBatch batch, long since) {
+        return propose(batch, () -> ledSince <= since && since <= role.term());
+    }
+
+    private Proposal propose(RecordBatch batch, BooleanSupplier fitsTerm) {
         beforePropose.run();
         synchronized (this) {
+            if (queued != null) {
+                CompletableFuture<Proposal> made = new CompletableFuture<>();
+                queued.add(() -> made.complete(propose(batch, fitsTerm)));
+                return new Proposal(made.thenCompose(Proposal::appended), made.thenCompose(Proposal::committed));
+            }
             if (closed) {
                 return Proposal.failed(new ConsensusException.ReplicaFailed("the replica is closed", null));
             }
             if (!refusals.isEmpty()) {
                 return Proposal.failed(refusals.removeFirst());
             }
-            boolean otherTerm = expectedTerm != ANY_TERM && expectedTerm != role.term();
-            if (!(role instanceof Role.Leader) || otherTerm) {
+            if (!(role instanceof Role.Leader) || !fitsTerm.getAsBoolean()) {
                 return Proposal.failed(new ConsensusException.NotLeader(role.leader()));
             }
             Proposal.Entry entry = append(batch);

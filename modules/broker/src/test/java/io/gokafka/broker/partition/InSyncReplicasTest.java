@@ -101,6 +101,16 @@ final class InSyncReplicasTest {
     }
 
     @Test
+    void theWaitGoesOnInTheNextTermOfTheSameLeader() {
+        CompletableFuture<Produce.Result> answer = world.send(plain("a"));
+        long index = world.partition().replica().commitIndex();
+        world.group().endChangeOfVoters();
+        world.group().matched(PartitionWorld.OTHER, index);
+        world.group().matched(THIRD, index);
+        assertEquals(0, Await.result(answer).baseOffset());
+    }
+
+    @Test
     void aLeaderThatIsDeposedDoesNotKnowWhoHasIt() {
         CompletableFuture<Produce.Result> answer = world.send(plain("a"));
         world.group().follow(Optional.of(PartitionWorld.OTHER));

@@ -145,8 +145,12 @@ final class PartitionWorld implements AutoCloseable {
 
     /** The code with which producing is refused, at once or later. */
     ErrorCode refusal(RecordBatch batch) {
-        RequestException refused = Assertions.assertThrows(RequestException.class, () -> send(batch));
-        return refused.code();
+        try {
+            return Assertions.assertInstanceOf(RequestException.class, Await.failure(send(batch)))
+                    .code();
+        } catch (RequestException refused) {
+            return refused.code();
+        }
     }
 
     /** The code with which producing is refused for the moment; the shorter the request waits, the sooner. */

@@ -121,7 +121,7 @@ final class PartitionWriterTest {
 
     /** Once more, and it is believed. */
     private void insist(RecordBatch batch) {
-        for (int i = 1; i < Newcomers.TIMES; i++) {
+        for (int i = 1; i < SequenceGaps.ATTEMPTS; i++) {
             assertEquals(ErrorCode.OVERLOADED, world.postponement(batch));
         }
     }
@@ -156,9 +156,10 @@ final class PartitionWriterTest {
     void aNewProducerBeginsWithItsFirstBatchThoughItWasRefusedForTheMoment() {
         world.group().refuseNext(new ConsensusException.Overloaded("full"));
         assertInstanceOf(ConsensusException.Overloaded.class, Await.failure(world.send(by(8, 0, "first"))));
-        for (int i = 0; i <= Newcomers.TIMES; i++) {
-            assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE, world.refusal(by(8, 1, "second")));
+        for (int i = 0; i < SequenceGaps.ATTEMPTS; i++) {
+            assertEquals(ErrorCode.OVERLOADED, world.postponement(by(8, 1, "second")));
         }
+        assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE, world.refusal(by(8, 1, "second")));
         assertEquals(0, world.produced(by(8, 0, "first")));
         assertEquals(1, world.produced(by(8, 1, "second")));
     }
@@ -170,6 +171,7 @@ final class PartitionWriterTest {
         Await.result(world.partition().deleteRecords(DeleteRecords.HIGH_WATERMARK, PartitionWorld.LONG));
         assertEquals(ErrorCode.OVERLOADED, world.postponement(by(8, 1, "second")));
         assertEquals(1, world.produced(by(8, 0, "first")));
+        insist(by(7, 5, "known"));
         assertEquals(
                 ErrorCode.OUT_OF_ORDER_SEQUENCE, world.refusal(by(7, 5, "known")), "the records' producers stay known");
         assertEquals(2, world.produced(by(7, 1, "next")));
@@ -247,10 +249,38 @@ final class PartitionWriterTest {
     void aBatchWhoseProposalFailedIsTakenWhenItIsRepeatedAndNotItsSuccessor() {
         world.group().refuseNext(new ConsensusException.Overloaded("full"));
         assertInstanceOf(ConsensusException.Overloaded.class, Await.failure(world.send(by(7, 0, "a"))));
-        assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE, world.refusal(by(7, 1, "b")));
+        assertEquals(ErrorCode.OVERLOADED, world.refusal(by(7, 1, "b")));
         world.produced(by(7, 0, "a"));
         world.produced(by(7, 1, "b"));
         assertEquals(List.of("a", "b"), world.values());
+    }
+
+    @Test
+    void aChangeOfVotersFailsNoBatchAndRepeatsNone() {
+        world.produced(by(7, 0, "a"));
+        world.group().beginChangeOfVoters();
+        CompletableFuture<Produce.Result> before = world.send(by(7, 1, "b"));
+        world.group().endChangeOfVoters();
+        CompletableFuture<Produce.Result> repeated = world.send(by(7, 1, "b"));
+        CompletableFuture<Produce.Result> after = world.send(by(7, 2, "c"));
+        world.group().appendQueued();
+        assertEquals(1, Await.result(before).baseOffset());
+        assertEquals(1, Await.result(repeated).baseOffset());
+        assertEquals(2, Await.result(after).baseOffset());
+    }
+
+    @Test
+    void aBatchFailsWithTheOneBeforeItWhenTheLeadershipWasInterrupted() {
+        world.produced(by(7, 0, "a"));
+        world.group().beginChangeOfVoters();
+        CompletableFuture<Produce.Result> before = world.send(by(7, 1, "b"));
+        world.group().follow(Optional.empty());
+        world.group().lead();
+        CompletableFuture<Produce.Result> after = world.send(by(7, 2, "c"));
+        world.group().appendQueued();
+        assertInstanceOf(ConsensusException.NotLeader.class, Await.failure(before));
+        assertInstanceOf(ConsensusException.NotLeader.class, Await.failure(after));
+        assertEquals(1, world.produced(by(7, 1, "b")));
     }
 
     @Test

@@ -15,23 +15,32 @@ import java.util.function.Supplier;
  * that this replica leads one after the other. For the group's thread.
  */
 final class Proposals {
+    private static final long NOT_LEADING = Long.MAX_VALUE;
+
     /** A proposal and what it has become. */
     static final class Pending {
         private final RecordBatch batch;
         private final Proposal proposal;
         private final long expectedTerm;
+        private final boolean fitsLaterTerms;
         private long index;
         private long term;
         private long baseOffset;
 
-        Pending(RecordBatch batch, Proposal proposal, long expectedTerm) {
+        /** @param fitsLaterTerms whether the terms that this replica leads right after the expected one will do too */
+        Pending(RecordBatch batch, Proposal proposal, long expectedTerm, boolean fitsLaterTerms) {
             this.batch = batch;
             this.proposal = proposal;
             this.expectedTerm = expectedTerm;
+            this.fitsLaterTerms = fitsLaterTerms;
         }
 
         private boolean fits(long leadersTerm) {
             return expectedTerm == ReplicaGroup.ANY_TERM || expectedTerm == leadersTerm;
+        }
+
+        private boolean fitsLater(long ledSince, long leadersTerm) {
+            return fitsLaterTerms && ledSince <= expectedTerm && expectedTerm < leadersTerm;
         }
 
         RecordBatch batch() {
@@ -52,6 +61,14 @@ final class Proposals {
     private final Deque<Pending> appended = new ArrayDeque<>();
     private final Deque<Pending> undurable = new ArrayDeque<>();
 
+    /** The first of the terms that this replica has led without interruption. */
+    private long ledSince = NOT_LEADING;
+
+    /** This replica begins to lead a term. */
+    void beginTerm(long term) {
+        ledSince = Math.min(ledSince, term);
+    }
+
     void queue(Pending pending) {
         queued.add(pending);
     }
@@ -64,7 +81,7 @@ final class Proposals {
     List<Pending> takeQueued(long term, Supplier<ConsensusException> ofOtherTerms) {
         List<Pending> fitting = new ArrayList<>(queued.size());
         for (Pending pending : takeAllQueued()) {
-            if (pending.fits(term)) {
+            if (pending.fits(term) || pending.fitsLater(ledSince, term)) {
                 fitting.add(pending);
             } else {
                 pending.fail(ofOtherTerms.get());
@@ -107,8 +124,9 @@ final class Proposals {
         }
     }
 
-    /** Fails all: those that were never appended with one reason, the others with another. */
+    /** This replica leads no more. Fails all: those that were never appended with one reason, the others with another. */
     void failAll(ConsensusException ofQueued, ConsensusException ofAppended) {
+        ledSince = NOT_LEADING;
         takeAllQueued().forEach(p -> p.fail(ofQueued));
         List<Pending> open = List.copyOf(appended);
         List<Pending> notDurable = List.copyOf(undurable);

@@ -91,6 +91,7 @@ final class RaftGroup implements RoleChanges {
         context.termState().follow(term, context.self());
         elections.cancel();
         context.peers().follow(context.self());
+        context.proposals().beginTerm(term);
         LeaderState begun = new LeaderState(context, this, term, voters);
         leading = begun;
         reportRole();

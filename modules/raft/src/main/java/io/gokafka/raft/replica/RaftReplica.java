@@ -141,6 +141,15 @@ public final class RaftReplica implements ReplicaGroup {
 
     @Override
     public Proposal propose(RecordBatch batch, long expectedTerm) {
+        return propose(batch, expectedTerm, false);
+    }
+
+    @Override
+    public Proposal proposeIfLedSince(RecordBatch batch, long term) {
+        return propose(batch, term, true);
+    }
+
+    private Proposal propose(RecordBatch batch, long expectedTerm, boolean fitsLaterTerms) {
         ConsensusException refusal = refusal();
         if (refusal != null) {
             return Proposal.failed(refusal);
@@ -152,7 +161,7 @@ public final class RaftReplica implements ReplicaGroup {
         }
         Proposal proposal = new Proposal(new CompletableFuture<>(), new CompletableFuture<>());
         var _ = proposal.committed().whenComplete((entry, failure) -> budget.giveBack(size));
-        Proposals.Pending pending = new Proposals.Pending(batch, proposal, expectedTerm);
+        Proposals.Pending pending = new Proposals.Pending(batch, proposal, expectedTerm, fitsLaterTerms);
         mailbox.post(() -> context.proposals().queue(pending), () -> pending.fail(whyOver()));
         return proposal;
     }

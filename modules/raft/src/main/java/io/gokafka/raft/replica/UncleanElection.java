@@ -2,6 +2,7 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.rules.VoteRules;
 import io.gokafka.raft.rules.VoteRules.Kind;
@@ -29,7 +30,7 @@ final class UncleanElection {
 
     /** Whether a replica was made to lead alone after one term and before another, or in it. */
     static boolean isBetween(long before, long term) {
-        return term - before > UNKNOWN_TERMS / 2;
+        return ReplicaGroup.wasLedAloneBetween(before, term);
     }
 
     /** To whoever is asked; {@code needed} are those who may have a replica. */

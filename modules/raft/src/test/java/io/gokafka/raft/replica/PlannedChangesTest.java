@@ -11,11 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.Proposal;
+import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.rules.LogEnd;
 import io.gokafka.raft.rules.VoteRules.Kind;
 import io.gokafka.raft.rules.VoteRules.Verdict;
+import io.gokafka.tck.storage.Batches;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +171,42 @@ class PlannedChangesTest {
         bench.arrives(B, ack(101, 2)).run();
         assertEquals(
                 TERM + 1, bench.take(RaftMessage.VoteRequest.class).getFirst().term());
+    }
+
+    @Test
+    void aProposalSurvivesAChangeOfVoters() {
+        Bench bench = Bench.voter().log(1).lead();
+        bench.arrives(B, ack(100, 2)).arrives(C, ack(100, 2)).run();
+        var _ = bench.replica().changeVoters(List.of(ME, B));
+        bench.run();
+        Proposal duringTheVote = bench.replica().proposeIfLedSince(batch(), TERM);
+        Proposal forThatTermOnly = bench.replica().propose(batch(), TERM);
+        bench.run().arrives(B, vote()).arrives(C, vote()).run();
+        assertEquals(TERM + 1, bench.replica().term());
+        Proposal afterTheVote = bench.replica().proposeIfLedSince(batch(), TERM);
+        bench.run()
+                .arrives(B, new RaftMessage.AppendAck(TERM + 1, 100, 5, true))
+                .run();
+        assertEquals(4, duringTheVote.committed().resultNow().index());
+        assertEquals(5, afterTheVote.committed().resultNow().index());
+        assertEquals(Future.State.FAILED, forThatTermOnly.committed().state());
+    }
+
+    /** Another leader may have changed the log that the proposal was checked against. */
+    @Test
+    void aProposalDoesNotSurviveAnInterruptionOfTheLeadership() {
+        Bench bench = Bench.voter().log(1).lead();
+        bench.arrives(B, new RaftMessage.AppendNack(TERM + 1, 100, 0)).run();
+        bench.arrives(B, new RaftMessage.VoteRequest(TERM + 2, Kind.VOTE)).run();
+        bench.arrives(B, new RaftMessage.Elected(TERM + 2)).run();
+        assertTrue(bench.replica().leads());
+        Proposal proposal = bench.replica().proposeIfLedSince(batch(), TERM);
+        bench.run();
+        assertEquals(Future.State.FAILED, proposal.committed().state());
+    }
+
+    private static RecordBatch batch() {
+        return RecordBatch.at(Batches.of(0, "x"));
     }
 
     @Test

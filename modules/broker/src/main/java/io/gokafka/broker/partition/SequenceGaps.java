@@ -1,0 +1,164 @@
+package io.gokafka.broker.partition;
+
+import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.consensus.Proposal;
+import io.gokafka.api.consensus.ReplicaGroup;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.TermStart;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Decides what becomes of a batch that does not follow its producer's last batch. Mostly the batch before it was refused, by this leader or
+ * by another, and will come again. {@code OUT_OF_ORDER_SEQUENCE} would do harm then: librdkafka raises its epoch, and sends batches again
+ * that the log has. So the answer is {@code OVERLOADED}, which every client retries, until it is clear that the missing batch will not come.
+ *
+ * <p>Threading: safe for use by several threads. Nothing blocks.
+ */
+final class SequenceGaps {
+    /**
+     * After so many attempts in a row that begin with the same batch, its producer has no earlier batch. Attempts are counted, not timed, as
+     * clocks jump. Some clients give up after three retries.
+     */
+    static final int ATTEMPTS = 4;
+
+    /** Before the refusal of each retry, so that the attempts take two seconds even without a client's backoff. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private static final System.Logger LOG = System.getLogger(SequenceGaps.class.getName());
+
+    private final Replica replica;
+    private final StateTracker tracker;
+    private final PartitionServices services;
+    private final RefusedBatches refusals = new RefusedBatches();
+
+    SequenceGaps(Replica replica, StateTracker tracker, PartitionServices services) {
+        this.replica = replica;
+        this.tracker = tracker;
+        this.services = services;
+    }
+
+    /** An idempotent producer's batch has arrived; called before anything can refuse the batch. */
+    void arrived(RecordBatch batch, long nowMillis) {
+        refusals.arrived(batch, replica.role().term(), nowMillis);
+    }
+
+    /** A batch is not appended, or perhaps not; called before the producer's next batch can be found out of order. */
+    void refused(RecordBatch batch) {
+        refusals.refused(batch, replica.role().term(), services.clock().millis());
+    }
+
+    /** A batch is in the log, or on its way there. */
+    void taken(RecordBatch batch) {
+        refusals.taken(batch);
+    }
+
+    /**
+     * The refusal of a batch that is not the first of its producer, whom the partition does not know. Empty when the batch is to be
+     * appended: the partition has forgotten the producer, or the topic was created anew.
+     */
+    Optional<Proposal> ofUnknownProducer(Submission submission, long term) {
+        return refusal(submission, 0, term, true);
+    }
+
+    /**
+     * The refusal of a known producer's batch that does not have the expected sequence number. Empty when the batch is to be appended: the
+     * batches before it were lost when an operator had a replica lead alone.
+     */
+    Optional<Proposal> ofKnownProducer(Submission submission, int expected, long term) {
+        RecordBatch batch = submission.batch();
+        Optional<ProducerEntry.Appended> last = tracker.producers()
+                .get(batch.producerId())
+                .filter(producer -> !producer.recent().isEmpty())
+                .map(producer -> producer.recent().getLast());
+        List<TermStart> terms = replica.log().terms();
+        boolean ledSinceLastBatch = last.isPresent() && isInTerm(last.get(), terms, term);
+        if (ledSinceLastBatch && refusals.history(batch).isEmpty()) {
+            // Every later batch of the producer came to this leader, and this leader refused none.
+            return Optional.of(outOfOrder(batch, expected, term));
+        }
+        // A transaction that has lost records must not be committed.
+        boolean mayBeLost = !batch.isTransactional()
+                && RefusedBatches.isBefore(expected, batch.baseSequence())
+                && last.isPresent()
+                && wasLedAloneAfter(last.get(), terms);
+        Optional<Proposal> refusal = refusal(submission, expected, term, mayBeLost);
+        if (refusal.isEmpty()) {
+            LOG.log(
+                    Level.WARNING,
+                    replica.id() + " lost records in a recovery: " + gap(batch, expected) + "; the producer goes on");
+        }
+        return refusal;
+    }
+
+    private static boolean isInTerm(ProducerEntry.Appended batch, List<TermStart> terms, long term) {
+        return !terms.isEmpty()
+                && terms.getLast().term() == term
+                && terms.getLast().offset() <= batch.baseOffset();
+    }
+
+    private static boolean wasLedAloneAfter(ProducerEntry.Appended batch, List<TermStart> terms) {
+        for (int i = 1; i < terms.size(); i++) {
+            TermStart start = terms.get(i);
+            if (start.offset() >= batch.nextOffset()
+                    && ReplicaGroup.wasLedAloneBetween(terms.get(i - 1).term(), start.term())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** @param mayLeaveGap whether the log may lack batches that the producer has had acknowledged */
+    private Optional<Proposal> refusal(Submission submission, int expected, long term, boolean mayLeaveGap) {
+        RecordBatch batch = submission.batch();
+        refused(batch);
+        RefusedBatches.History history = refusals.history(batch).orElse(new RefusedBatches.History(0, false));
+        if (history.attempts() < ATTEMPTS) {
+            return Optional.of(retryLater(submission, expected, history.attempts() > 1));
+        }
+        return mayLeaveGap && !history.followsRefused()
+                ? Optional.empty()
+                : Optional.of(outOfOrder(batch, expected, term));
+    }
+
+    /** A pause holds up all answers of the connection, so the usual case, a batch behind a refused one, has none. */
+    private Proposal retryLater(Submission submission, int expected, boolean pauses) {
+        RequestException why = new RequestException(
+                ErrorCode.OVERLOADED,
+                gap(submission.batch(), expected)
+                        + ", and an earlier batch may still come: nothing was written; try again");
+        if (!pauses) {
+            return failing(CompletableFuture.failedFuture(why));
+        }
+        Duration pause = Deadlines.shorter(submission.patience().dividedBy(2), PAUSE);
+        return failing(services.background()
+                .orTimeout(new CompletableFuture<Proposal.Entry>(), pause)
+                .exceptionally(timeIsUp -> {
+                    throw why;
+                }));
+    }
+
+    /** Clients do not retry this error, so the leader proves that it leads: a deposed one lacks what its successor has appended. */
+    private Proposal outOfOrder(RecordBatch batch, int expected, long term) {
+        String gap = gap(batch, expected);
+        return failing(LeadershipProof.of(replica).thenApply(proven -> {
+            throw replica.leadsIn(term)
+                    ? new RequestException(ErrorCode.OUT_OF_ORDER_SEQUENCE, gap)
+                    : new ConsensusException.NotLeader(replica.role().leader());
+        }));
+    }
+
+    private static Proposal failing(CompletableFuture<Proposal.Entry> failure) {
+        return new Proposal(failure, failure);
+    }
+
+    private static String gap(RecordBatch batch, int expected) {
+        return "batch of producer " + batch.producerId() + " has sequence " + batch.baseSequence() + " where "
+                + expected + " must follow";
+    }
+}
