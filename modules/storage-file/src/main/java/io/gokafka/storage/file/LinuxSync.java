@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Syncs a file system by Linux's {@code syncfs}, where that is as good as a sync of each file: on local file systems, and since Linux 5.8,
- * which reports failed writes (see the manual page). Nothing is loaded before the first use.
+ * Syncs a file system by Linux's {@code syncfs}, where that is as good as a sync of each file: on local file systems, and since Linux 5.17.
+ * Linux 5.8 began to report failed writes of data. Until 5.17 it dropped the result of the file system's own sync, which commits the names and
+ * lengths of files (Linux's commit 5679897eb104; for XFS also 2d86293c7075). Nothing is loaded before the first use.
  */
 final class LinuxSync implements FileSystemSync {
     private static final System.Logger LOG = System.getLogger(LinuxSync.class.getName());
@@ -72,7 +73,7 @@ final class LinuxSync implements FileSystemSync {
             return false;
         }
         int major = Integer.parseInt(numbers.group(1));
-        return major > 5 || (major == 5 && Integer.parseInt(numbers.group(2)) >= 8);
+        return major > 5 || (major == 5 && Integer.parseInt(numbers.group(2)) >= 17);
     }
 
     /** Whether the text of {@code /proc/meminfo} tells of little that is still to be written. */

@@ -9,6 +9,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A directory that is open in Linux's C library, for the one call that the JDK lacks. For one thread at a time. */
@@ -49,8 +50,14 @@ final class NativeDirectory {
     /** Makes all files and names of the directory's file system durable. Blocks: for a platform thread. */
     void syncFileSystem() throws IOException {
         var _ = checked("syncfs", () -> (int) syncfs.invokeExact(descriptor));
-        // An ext4 without a journal writes its last blocks after it has flushed the disk's cache.
+        // An ext4 without a journal writes its last blocks after it has flushed the disk's cache. And before Linux
+        // 6.13, only
+        // fsync reports that an ext4 was shut down.
         var _ = checked("fsync", () -> (int) fsync.invokeExact(descriptor));
+        // A file system may make itself read-only after an error. From then on syncfs writes nothing, and succeeds.
+        if (!Files.isWritable(path)) {
+            throw new IOException(path + " cannot be written to any more; the kernel's log may say why");
+        }
     }
 
     /** Nothing was written through it, so a failure loses nothing. */

@@ -142,7 +142,9 @@ class BulkSyncTest {
 
     @Test
     void onlyLinuxThatReportsFailedWritesIsTrusted() {
-        assertTrue(LinuxSync.reportsFailedWrites("Linux", "5.10.0-28-amd64"));
+        assertFalse(LinuxSync.reportsFailedWrites("Linux", "5.10.0-28-amd64"));
+        assertFalse(LinuxSync.reportsFailedWrites("Linux", "5.16.20"));
+        assertTrue(LinuxSync.reportsFailedWrites("Linux", "5.17.0"));
         assertTrue(LinuxSync.reportsFailedWrites("Linux", "6.1.0"));
         assertFalse(LinuxSync.reportsFailedWrites("Linux", "5.4.0-150-generic"));
         assertFalse(LinuxSync.reportsFailedWrites("Linux", "4.18.0-553.el8"));
