@@ -29,10 +29,16 @@ public final class IntegrityKeys {
             Duration.ofDays(365),
             "How often each log is read as a whole for that, if scrub-rate allows.");
 
+    public static final ConfigKey<Boolean> METADATA_ACCEPT_LOSS = ConfigKey.flag(
+            "metadata-accept-loss",
+            false,
+            "Lets the metadata's log vote again after a damaged journal has cost it its vote. The last changes of the"
+                    + " metadata may be lost. Set it for one start, and only when the metadata cannot elect a leader.");
+
     private IntegrityKeys() {}
 
     /** All keys of this class, in the order of the reference. */
     public static List<ConfigKey<?>> all() {
-        return List.of(DISK_RESERVE, SCRUB_RATE, SCRUB_INTERVAL);
+        return List.of(DISK_RESERVE, SCRUB_RATE, SCRUB_INTERVAL, METADATA_ACCEPT_LOSS);
     }
 }

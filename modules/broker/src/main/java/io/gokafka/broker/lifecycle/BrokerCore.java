@@ -147,6 +147,11 @@ final class BrokerCore implements AutoCloseable {
         topics.adviseBy(cluster);
         storage.onFailure(why -> storageFailed(why, running));
         parts.add("disk space", Worker.start("disk-space", DISK_LOOK, space::look));
+        MetadataVote.restore(
+                metadata.replica(),
+                self,
+                identity.metadataVoters(),
+                plugins.settings().get(IntegrityKeys.METADATA_ACCEPT_LOSS));
         parts.add(
                 "metadata repair",
                 new MetadataRepair(

@@ -131,6 +131,15 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     }
 
     /**
+     * Makes a blank replica count in its group again, though no leader has fed it. Acknowledged entries may be lost by that. Before {@link #open}.
+     *
+     * @param term above all terms in which the replica may have voted
+     */
+    public void restoreVote(long term) {
+        store.votes().store(new Vote(term, Optional.empty()));
+    }
+
+    /**
      * Reads what is stored beside the log, to see that it can be read.
      *
      * @throws io.gokafka.api.storage.CorruptLogException when it is damaged

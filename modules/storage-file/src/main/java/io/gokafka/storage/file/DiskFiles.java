@@ -121,6 +121,13 @@ final class DiskFiles {
         return sizeOf(path) < 0;
     }
 
+    /** Whether a directory has this name. Unlike {@link Files#isDirectory}, an error is thrown and not taken for "no". */
+    static boolean isDirectory(Path path) throws IOException {
+        BasicFileAttributes found =
+                path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class);
+        return found != null && found.isDirectory();
+    }
+
     /** Bytes of a file; -1 when it is {@linkplain #isAbsent absent}. */
     static long sizeOf(Path path) throws IOException {
         BasicFileAttributes found =

@@ -80,6 +80,12 @@ final class FileInspection implements StorageInspection {
     @Override
     public void verifyShared(VerifyListener listener) {
         try {
+            for (JournalReader.Damage damage : journaled().damage()) {
+                listener.found(Finding.damaged(
+                                damage.file(),
+                                "votes and acknowledged records of any log may be lost; the next start deletes all votes")
+                        .at(damage.position()));
+            }
             for (Path path : DiskFiles.list(root)) {
                 if (LogDirectories.isLeftover(path)) {
                     listener.found(Finding.crash(

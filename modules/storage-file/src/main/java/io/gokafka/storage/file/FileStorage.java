@@ -43,7 +43,7 @@ final class FileStorage implements Storage {
         return stores.open(id, onClose -> {
             try {
                 if (shared.journal().files().owe(id)) {
-                    JournalReplay.run(directories, shared, id::equals);
+                    var _ = JournalReplay.run(directories, shared, id::equals);
                 }
                 shared.journal().files().forget(id);
                 LogContext context = new LogContext(id, directories.of(id), config, shared);

@@ -59,8 +59,12 @@ public final class FileStorageProvider implements StorageProvider {
             throw new StorageException("cannot clean up the storage directory " + context.directory(), e);
         }
         try {
-            JournalReplay.run(directories, shared, _ -> true);
+            boolean wasDamaged = JournalReplay.run(directories, shared, _ -> true);
             JournalFiles.delete(context.directory());
+            if (wasDamaged) { // else a loss of power could bring the damage back, and the logs would lose their new
+                // votes
+                DiskFiles.syncDirectory(context.directory());
+            }
         } catch (IOException | StorageException e) {
             shared.bulk().close();
             throw new StorageException(

@@ -6,6 +6,7 @@ import io.gokafka.api.storage.VoteStore;
 import io.gokafka.api.storage.support.VoteCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The vote in a file of its own. Each load reads it: so damage is found, and what is there after a store that failed. */
@@ -65,5 +66,10 @@ final class FileVoteStore implements VoteStore {
         } catch (IOException e) {
             throw new StorageException("cannot store the vote in " + file.path(), e);
         }
+    }
+
+    /** Deletes the vote. That is durable once the directory was synced. */
+    synchronized void deleteUnsynced() throws IOException {
+        Files.deleteIfExists(file.path());
     }
 }

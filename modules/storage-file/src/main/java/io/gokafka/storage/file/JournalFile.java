@@ -56,6 +56,11 @@ final class JournalFile {
             }
             channel = FileChannel.open(path, StandardOpenOption.WRITE);
         }
+        if (channel.size() > 0) {
+            // Else a torn first frame could leave a gap between frames of the pass before, which looks like damage.
+            DiskFiles.writeAll(channel, new JournalFrame(ByteBuffer.allocate(JournalFrame.PAGE)).seal(newPass), 0);
+            channel.force(false);
+        }
         pass = newPass;
         end = 0;
     }

@@ -35,7 +35,10 @@ final class JournalFrame {
     private static final int CHECKSUM = Integer.BYTES;
     private static final int LENGTH = 2 * Integer.BYTES;
     private static final int PASS = 3 * Integer.BYTES;
-    private static final int HEADER = PASS + Long.BYTES;
+
+    /** Bytes before the first piece. */
+    static final int HEADER = PASS + Long.BYTES;
+
     private static final byte[] ZEROS = new byte[PAGE];
     private static final long NO_SERIAL = 0;
     private static final long OF_A_VOTE = -1;
@@ -191,6 +194,11 @@ final class JournalFrame {
     /** Whether a whole frame is what was written. */
     static boolean isUndamaged(ByteBuffer frame) {
         return frame.getInt(CHECKSUM) == checksum(frame, frame.limit());
+    }
+
+    /** Whether a frame is what was written in a pass, but for the number of the pass. Changes the buffer. */
+    static boolean isUndamagedIn(ByteBuffer frame, long pass) {
+        return isUndamaged(frame.putLong(PASS, pass));
     }
 
     /** Which pass through the journal's files a frame belongs to. */

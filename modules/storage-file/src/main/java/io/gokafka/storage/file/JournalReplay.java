@@ -4,7 +4,6 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.storage.CorruptLogException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,15 +48,17 @@ final class JournalReplay {
     }
 
     /**
-     * Does so.
+     * Writes back what the journal has. When the journal is damaged, the logs {@linkplain LostVotes lose their votes}.
      *
      * @param wanted which logs
+     * @return whether the journal is damaged
      * @throws IOException when a segment cannot be written: then the journal has to stay as it is
      */
-    static void run(LogDirectories directories, LogContext.Shared shared, Predicate<LogId> wanted) throws IOException {
+    static boolean run(LogDirectories directories, LogContext.Shared shared, Predicate<LogId> wanted)
+            throws IOException {
         JournalReplay replay = new JournalReplay(directories, shared);
         VoteReplay votes = new VoteReplay(directories, shared.bulk());
-        new JournalReader().read(directories.root(), new JournalFrame.Pieces() {
+        List<JournalReader.Damage> damage = new JournalReader().read(directories.root(), new JournalFrame.Pieces() {
             @Override
             public void take(LogId log, long serial, long position, ByteBuffer bytes) throws IOException {
                 if (wanted.test(log)) {
@@ -73,7 +74,12 @@ final class JournalReplay {
             }
         });
         replay.writeGathered();
-        votes.writeAll();
+        if (damage.isEmpty()) {
+            votes.writeAll();
+        } else {
+            LostVotes.delete(directories, wanted, damage.getFirst(), shared.bulk());
+        }
+        return !damage.isEmpty();
     }
 
     private void gather(LogId log, long serial, long position, ByteBuffer bytes) throws IOException {
@@ -139,7 +145,7 @@ final class JournalReplay {
         mark.close();
     }
 
-    private Optional<Segment> lastSegment(LogId log) {
+    private Optional<Segment> lastSegment(LogId log) throws IOException {
         Path directory = directories.of(log);
         if (!directories.exists(log)) {
             return Optional.empty();
@@ -147,7 +153,7 @@ final class JournalReplay {
         try {
             Manifest manifest = Manifest.read(directory);
             Segment active = new Segment(directory, manifest.active(), files, _ -> {});
-            return manifest.cleanEnd().isEmpty() && Files.exists(active.path())
+            return manifest.cleanEnd().isEmpty() && !DiskFiles.isAbsent(active.path())
                     ? Optional.of(active)
                     : Optional.empty();
         } catch (CorruptLogException damaged) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -34,13 +35,14 @@ final class JournaledEnds implements JournalFrame.Pieces {
 
     private final Map<LogId, Range> ranges = new HashMap<>();
     private final Map<LogId, JournaledVote> votes = new HashMap<>();
+    private List<JournalReader.Damage> damage = List.of();
 
     private JournaledEnds() {}
 
     /** Reads the journal in a storage's directory. */
     static JournaledEnds read(Path directory) throws IOException {
         JournaledEnds ends = new JournaledEnds();
-        new JournalReader().read(directory, ends);
+        ends.damage = new JournalReader().read(directory, ends);
         return ends;
     }
 
@@ -57,6 +59,11 @@ final class JournaledEnds implements JournalFrame.Pieces {
     private static Range join(Range before, Range next) {
         boolean goesOn = before.serial() == next.serial() && before.to() == next.from();
         return goesOn ? new Range(next.serial(), before.from(), next.to()) : next;
+    }
+
+    /** Where the journal is damaged. With damage, the next start deletes all votes. */
+    List<JournalReader.Damage> damage() {
+        return damage;
     }
 
     /** The last vote of a log of this name. */

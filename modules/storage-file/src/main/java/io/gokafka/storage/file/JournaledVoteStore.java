@@ -3,6 +3,7 @@ package io.gokafka.storage.file;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.VoteStore;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ final class JournaledVoteStore implements VoteStore {
 
     private final FileVoteStore file;
     private final Sharing journal;
+    private final Consumer<StorageException> onFailedSync;
     /** What the file has; none while that is not known. */
     private Vote known = Vote.NONE;
     /** The last vote, while it may be durable in the journal alone. */
@@ -35,7 +37,9 @@ final class JournaledVoteStore implements VoteStore {
 
     private boolean isClosed;
 
-    JournaledVoteStore(FileVoteStore file, Sharing journal) {
+    /** @param onFailedSync is told when a vote cannot be settled, of which no caller hears */
+    JournaledVoteStore(FileVoteStore file, Sharing journal, Consumer<StorageException> onFailedSync) {
+        this.onFailedSync = onFailedSync;
         this.file = file;
         this.journal = journal;
     }
@@ -79,6 +83,7 @@ final class JournaledVoteStore implements VoteStore {
             try {
                 storeInFile(vote);
             } catch (StorageException keptByTheJournal) {
+                onFailedSync.accept(keptByTheJournal);
                 return false;
             }
         }

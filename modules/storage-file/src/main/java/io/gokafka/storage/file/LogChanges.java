@@ -17,6 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * syncing, changing.
  */
 final class LogChanges {
+    private static final System.Logger LOG = System.getLogger(LogChanges.class.getName());
+
     /** A change that writes files. */
     interface Change<T> {
         T run() throws IOException;
@@ -52,7 +54,7 @@ final class LogChanges {
     private long nextSerial;
 
     LogChanges(LogContext context, LogState state, FileVoteStore voteFile) {
-        this.votes = new JournaledVoteStore(voteFile, this::storeVote);
+        this.votes = new JournaledVoteStore(voteFile, this::storeVote, this::voteNotSettled);
         this.context = context;
         this.state = state;
         this.syncedMark = new SyncedMark(context.directory(), context.shared().files());
@@ -74,7 +76,25 @@ final class LogChanges {
         return votes;
     }
 
+    private void voteNotSettled(StorageException failure) {
+        boolean isNews = !state.hasFailed();
+        StorageException failed =
+                state.fail(failure.getCause() instanceof IOException cause ? cause : new IOException(failure));
+        if (isNews) {
+            logUnsettled(failed);
+        }
+    }
+
+    /** Nobody waits for a sync that settles, so its failure is told here. The next change of the log throws. */
+    private static void logUnsettled(StorageException failure) {
+        LOG.log(
+                System.Logger.Level.ERROR,
+                "a sync has failed, and the log takes no more changes; the journal keeps what was acknowledged: {0}",
+                failure.getMessage());
+    }
+
     private boolean storeVote(Vote vote, Runnable inFile) {
+        state.checkNotFailed();
         try {
             JournaledVote journaled = new JournaledVote(state.view().active().serial(), vote);
             return context.shared().journal().store(context.id(), this, journaled, inFile);
@@ -157,6 +177,7 @@ final class LogChanges {
         if (!journaled) { // not asked under the lock, which a busy log holds nearly all the time
             return true;
         }
+        boolean hadFailed = state.hasFailed();
         syncing.lock();
         try {
             if (journaled) {
@@ -165,7 +186,10 @@ final class LogChanges {
             }
             return true;
         } catch (StorageException failed) {
-            return false; // whoever changes the log next is told
+            if (!hadFailed && state.hasFailed()) {
+                logUnsettled(failed);
+            }
+            return false;
         } finally {
             syncing.unlock();
         }

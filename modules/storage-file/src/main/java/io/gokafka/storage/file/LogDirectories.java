@@ -1,6 +1,7 @@
 package io.gokafka.storage.file;
 
 import io.gokafka.api.LogId;
+import io.gokafka.api.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -53,14 +54,19 @@ final class LogDirectories {
         return root.resolve(id.value());
     }
 
+    /** @throws StorageException when the disk does not tell */
     boolean exists(LogId id) {
-        return Files.isDirectory(of(id));
+        try {
+            return DiskFiles.isDirectory(of(id));
+        } catch (IOException e) {
+            throw new StorageException("cannot tell whether there is a log in " + of(id), e);
+        }
     }
 
     Set<LogId> list() throws IOException {
         Set<LogId> ids = new TreeSet<>();
         for (Path path : DiskFiles.list(root)) {
-            if (Files.isDirectory(path)) {
+            if (DiskFiles.isDirectory(path)) {
                 idOf(path.getFileName().toString()).ifPresent(ids::add);
             }
         }

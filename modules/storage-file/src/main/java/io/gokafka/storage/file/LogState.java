@@ -78,6 +78,10 @@ final class LogState {
                 "log " + context.id() + " in " + context.directory() + " has failed: " + cause.getMessage(), cause);
     }
 
+    boolean hasFailed() {
+        return failure != null;
+    }
+
     /** Throws unless the log may be changed. */
     void checkChangeable() {
         checkOpen();

@@ -8,6 +8,7 @@ import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.tck.storage.Batches;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ class JournalReaderTest {
     Path root;
 
     private LogFiles files;
+    private List<JournalReader.Damage> damage = List.of();
 
     @BeforeEach
     void prepare() throws IOException {
@@ -52,7 +54,7 @@ class JournalReaderTest {
     /** Which batches are read. */
     private List<Long> read() throws IOException {
         List<Long> batches = new ArrayList<>();
-        new JournalReader().read(files.root(), (_, _, position, _) -> batches.add(position / BATCH));
+        damage = new JournalReader().read(files.root(), (_, _, position, _) -> batches.add(position / BATCH));
         return batches;
     }
 
@@ -74,7 +76,53 @@ class JournalReaderTest {
         assertEquals(List.of(3L, 4L), read());
         flipBit(1, 50);
         assertEquals(List.of(3L), read());
+        assertEquals(List.of(), damage);
         flipBit(0, 50);
         assertEquals(List.of(), read());
+        assertEquals(List.of(), damage);
+    }
+
+    @Test
+    void everyFlippedBitInTheHeaderOfAFrameBeforeTheLastIsFound() throws IOException {
+        write(3);
+        Path file = JournalFiles.paths(files.root()).getFirst();
+        byte[] whole = Files.readAllBytes(file);
+        for (int frame = 0; frame < 2; frame++) {
+            int start = frame * JournalFrame.PAGE;
+            for (int bit = 0; bit < JournalFrame.HEADER * Byte.SIZE; bit++) {
+                byte[] flipped = whole.clone();
+                flipped[start + bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+                Files.write(file, flipped);
+                assertEquals(List.of(1L - frame, 2L), read(), "bit " + bit);
+                assertEquals(List.of(new JournalReader.Damage(file, start)), damage, "bit " + bit);
+            }
+        }
+    }
+
+    @Test
+    void aGapThatIsLongerThanAnyFrameIsFound() throws IOException {
+        write(2);
+        Path file = JournalFiles.paths(files.root()).getFirst();
+        byte[] whole = Files.readAllBytes(file);
+        byte[] withGap = new byte[3 * JournalFrame.LARGEST];
+        System.arraycopy(whole, 0, withGap, 0, JournalFrame.PAGE);
+        System.arraycopy(whole, JournalFrame.PAGE, withGap, 2 * JournalFrame.LARGEST, JournalFrame.PAGE);
+        Files.write(file, withGap);
+        assertEquals(List.of(0L, 1L), read());
+        assertEquals(List.of(new JournalReader.Damage(file, JournalFrame.PAGE)), damage);
+    }
+
+    /** A crash may write the later pages of a new pass's first frame, and not the first page. */
+    @Test
+    void aFileNamesItsNewPassBeforeFramesOfTheOldOneAreWrittenOver() throws IOException {
+        write(3);
+        Path path = JournalFiles.paths(files.root()).getFirst();
+        long pass = JournalFrame.pass(ByteBuffer.wrap(Files.readAllBytes(path)));
+        JournalFile file = new JournalFile(files.root(), path, Files.size(path));
+        file.begin(pass + 1);
+        file.close();
+        flipBit(1, 50);
+        assertEquals(List.of(), read());
+        assertEquals(List.of(), damage);
     }
 }

@@ -3,6 +3,7 @@ package io.gokafka.storage.file;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
@@ -156,13 +157,63 @@ class JournaledVoteTest {
         assertEquals(vote(2, "b"), inFile());
     }
 
+    @Test
+    void aFailedSyncOfASettledVoteStopsTheLog() throws IOException {
+        liveUntilPowerLoss(storage -> {
+            ReplicaStore store = voteTwice(storage);
+            ReplicaStore other = storage.open(new LogId("other"), LogFiles.ONE_SEGMENT);
+            for (int term = 1; term <= 3; term++) {
+                other.votes().store(vote(term, "a"));
+            }
+            faults = Faults.whenSyncFails();
+            // The journal's file is full, so its logs are settled.
+            assertThrows(StorageException.class, () -> other.votes().store(vote(4, "a")));
+            faults = Faults.NONE;
+            assertThrows(StorageException.class, () -> LogFiles.fill(store, 1, 1));
+            assertThrows(StorageException.class, () -> store.votes().store(vote(3, "c")));
+        });
+        assertEquals(vote(2, "b"), afterAStart());
+    }
+
+    /** The second vote is in the journal's first frame, which is damaged. A whole frame of another log follows. */
+    private void loseTheSecondVote() throws IOException {
+        liveUntilPowerLoss(storage -> {
+            voteTwice(storage);
+            ReplicaStore other = storage.open(new LogId("other"), LogFiles.ONE_SEGMENT);
+            LogFiles.fill(other, 1, 1);
+            other.log().sync();
+        });
+        LogFiles.flipBit(JournalFiles.paths(files.root()).getFirst(), 30);
+    }
+
+    @Test
+    void aLogWhoseVoteMayHaveBeenInADamagedFrameIsBlankUntilItStoresAnother() throws IOException {
+        loseTheSecondVote();
+        liveUntilPowerLoss(_ -> {});
+        liveUntilPowerLoss(storage -> {
+            ReplicaStore store = storage.open(LogFiles.LOG, LogFiles.ONE_SEGMENT);
+            assertEquals(Vote.NONE, store.votes().load());
+            store.votes().store(vote(5, "c"));
+        });
+        assertEquals(vote(5, "c"), afterAStart());
+    }
+
+    @Test
+    void aStartThatDoesNotComeToItsEndLeavesTheDamageForTheNext() throws IOException {
+        loseTheSecondVote();
+        faults = Faults.whenSyncFails();
+        assertThrows(StorageException.class, () -> liveUntilPowerLoss(_ -> {}));
+        assertTrue(Files.exists(JournalFiles.paths(files.root()).getFirst()));
+        assertEquals(Vote.NONE, afterAStart());
+    }
+
     /** The journal may ask a closed log to settle long after that log was opened again. */
     @Test
     void aClosedLogDoesNotWriteItsVoteOverALaterOne() throws IOException {
         Files.createDirectory(files.directory());
         try (FaultyDisk disk = FaultyDisk.open(files.root(), FaultyDisk.Options.NONE.withFaults(() -> faults))) {
             Path directory = disk.root().resolve(LogFiles.LOG.value());
-            JournaledVoteStore closed = new JournaledVoteStore(new FileVoteStore(directory), (_, _) -> true);
+            JournaledVoteStore closed = new JournaledVoteStore(new FileVoteStore(directory), (_, _) -> true, _ -> {});
             closed.store(vote(1, "a"));
             closed.store(vote(2, "b"));
             faults = Faults.whenSyncFails();

@@ -1,0 +1,57 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.broker.partition.Replica;
+import java.lang.System.Logger.Level;
+import java.util.List;
+
+/**
+ * Gives the metadata's log a vote again when no leader can feed it. A log with entries and without a vote is blank: the storage has found that
+ * votes and acknowledged entries may be lost. Partitions have {@code topics recover} for that, which needs the metadata.
+ *
+ * <p>The only voter goes on by itself, because no other broker can have more. One of several voters goes on only when the operator accepts the
+ * loss.
+ *
+ * <p>Threading: for the thread that starts the broker, before the replica takes part in its group.
+ */
+final class MetadataVote {
+    /**
+     * More terms than elections can have taken since the log's last entry, so no term gets a second vote. Fewer than consensus takes for the
+     * sign of an unclean election.
+     */
+    static final long UNKNOWN_TERMS = 10_000;
+
+    private static final System.Logger LOG = System.getLogger(MetadataVote.class.getName());
+
+    private MetadataVote() {}
+
+    /**
+     * Stores a vote in a new term, if the log is blank and may go on.
+     *
+     * @param voters the metadata's voters as last known
+     * @param acceptsLoss the setting {@code metadata-accept-loss}
+     */
+    static void restore(Replica replica, BrokerId self, List<BrokerId> voters, boolean acceptsLoss) {
+        boolean isOnlyVoter = voters.equals(List.of(self));
+        if (acceptsLoss) {
+            LOG.log(Level.WARNING, "metadata-accept-loss is set; remove it when the metadata has a leader again");
+        }
+        if ((isOnlyVoter || acceptsLoss) && hasLostVote(replica)) {
+            replica.restoreVote(replica.log().bounds().lastTerm() + UNKNOWN_TERMS);
+            LOG.log(
+                    Level.ERROR,
+                    "the metadata''s log has lost its vote, and goes on with the entries that it has, because {0}."
+                            + " The last changes of topics, settings, users and rights may be lost: check them",
+                    isOnlyVoter ? "this broker is its only voter" : "metadata-accept-loss is set");
+        }
+    }
+
+    private static boolean hasLostVote(Replica replica) {
+        try {
+            return replica.log().bounds().lastTerm() > 0 && !replica.hasVoted();
+        } catch (CorruptLogException toldWhenItIsOpened) {
+            return false;
+        }
+    }
+}
