@@ -1,7 +1,8 @@
 package io.gokafka.broker.partition;
 
-import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.BatchHeader;
 import io.gokafka.api.request.AbortedTransaction;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -28,8 +29,11 @@ interface LogView {
     /** Whether a transaction was aborted whose marker stands at an offset or later. */
     boolean hasAbortedFrom(long offset);
 
+    /** The marker of an aborted transaction: of those at an offset or later, so many are passed over. {@code Long.MAX_VALUE} for none. */
+    long abortMarkerFrom(long offset, int passedOver);
+
     /** The aborted transactions that a reader of some batches below the last stable offset has to know, by their first offsets. */
-    List<AbortedTransaction> aborted(Iterable<RecordBatch> batches);
+    List<AbortedTransaction> aborted(Iterator<BatchHeader> batches);
 
     /** Of a replica whose log starts where its store does, and has no transactions. */
     static LogView of(Replica replica) {
@@ -60,7 +64,12 @@ interface LogView {
             }
 
             @Override
-            public List<AbortedTransaction> aborted(Iterable<RecordBatch> batches) {
+            public long abortMarkerFrom(long offset, int passedOver) {
+                return TransactionTable.NONE;
+            }
+
+            @Override
+            public List<AbortedTransaction> aborted(Iterator<BatchHeader> batches) {
                 return List.of();
             }
         };

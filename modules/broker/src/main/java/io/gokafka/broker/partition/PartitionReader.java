@@ -1,6 +1,5 @@
 package io.gokafka.broker.partition;
 
-import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.AbortedTransaction;
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.ErrorCode;
@@ -28,6 +27,9 @@ import java.util.function.Supplier;
 public final class PartitionReader {
     /** No entry without offsets is larger. */
     private static final long LARGEST_OWN_ENTRY = 64 << 10;
+
+    /** A read of committed records ends before more aborted transactions than this, so that their list is small. */
+    static final int MOST_ABORTED_A_READ = 2000;
 
     private final Replica replica;
     private final LogView view;
@@ -96,7 +98,10 @@ public final class PartitionReader {
         return undamaged(() -> {
             try {
                 long from = Math.min(nextRecord.from(offset, limit), limit - 1);
-                return watched(read(from, checked.at(from, bounds.endOffset()), limit, maxBytes));
+                long to = isolation == Isolation.READ_COMMITTED
+                        ? Math.min(limit, view.abortMarkerFrom(from, MOST_ABORTED_A_READ))
+                        : limit;
+                return watched(read(from, checked.at(from, bounds.endOffset()), to, maxBytes));
             } catch (OffsetOutOfRangeException e) {
                 throw outOfRange(offset);
             }
@@ -111,7 +116,7 @@ public final class PartitionReader {
     }
 
     /**
-     * The aborted transactions that may have records among those that were read from an offset on.
+     * The aborted transactions that may have records among those that were read from an offset on. The records are not copied.
      *
      * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the records were deleted meanwhile, and with them what was known of them
      */
@@ -120,7 +125,7 @@ public final class PartitionReader {
             return List.of();
         }
         List<AbortedTransaction> aborted =
-                view.hasAbortedFrom(offset) ? view.aborted(RecordBatches.in(records.toBuffer())) : List.of();
+                view.hasAbortedFrom(offset) ? undamaged(() -> view.aborted(new SliceHeaders(records))) : List.of();
         if (offset < logStartOffset()) {
             throw outOfRange(offset);
         }

@@ -2,6 +2,7 @@ package io.gokafka.broker.partition;
 
 import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Role;
+import io.gokafka.api.record.BatchHeader;
 import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.LogStart;
 import io.gokafka.api.record.RecordBatch;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +113,12 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     }
 
     @Override
-    public List<AbortedTransaction> aborted(Iterable<RecordBatch> batches) {
+    public long abortMarkerFrom(long offset, int passedOver) {
+        return transactions().abortMarkerFrom(offset, passedOver);
+    }
+
+    @Override
+    public List<AbortedTransaction> aborted(Iterator<BatchHeader> batches) {
         return transactions().aborted(batches).stream()
                 .sorted(Comparator.comparingLong(TransactionTable.Aborted::firstOffset))
                 .map(each -> new AbortedTransaction(each.producerId(), each.firstOffset()))

@@ -1,5 +1,6 @@
 package io.gokafka.broker.partition;
 
+import io.gokafka.api.record.BatchHeader;
 import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.TransactionMarker;
@@ -10,6 +11,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ final class TransactionTable {
     /** No offset: nothing is open. */
     static final long NONE = Long.MAX_VALUE;
 
-    /** With so many aborted transactions, which take 50 MB, a partition lets no other begin. */
+    /** With so many aborted transactions, which take 32 MB of its snapshot, a partition lets no other begin. */
     static final int MOST_ABORTED = 1_000_000;
 
     /**
@@ -52,8 +54,10 @@ final class TransactionTable {
     /** By producer; in the order in which they began, so the oldest comes first. */
     private final LinkedHashMap<Long, Open> open = new LinkedHashMap<>();
 
-    /** In the order in which they ended. */
-    private final List<Aborted> aborted = new ArrayList<>();
+    private final AbortedIndex aborted = new AbortedIndex();
+
+    /** No aborted transaction whose marker stands below this offset is known any more. */
+    private long forgottenBelow;
 
     /** Notes a transactional batch that is in the log now. */
     synchronized void onAppend(RecordBatch batch) {
@@ -78,9 +82,9 @@ final class TransactionTable {
 
     /** The log starts at an offset now: what was aborted before it has no records any more. */
     synchronized void startsAt(long offset) {
-        int gone = firstEndingFrom(offset);
-        if (gone > 0) {
-            aborted.subList(0, gone).clear();
+        if (offset > forgottenBelow) {
+            forgottenBelow = offset;
+            aborted.forgetBelow(offset);
         }
     }
 
@@ -101,14 +105,22 @@ final class TransactionTable {
 
     /** Whether one was aborted whose marker stands at an offset or later. */
     synchronized boolean hasAbortedFrom(long offset) {
-        return !aborted.isEmpty() && aborted.getLast().markerOffset() >= offset;
+        return aborted.size() > 0 && aborted.lastMarker() >= offset;
+    }
+
+    /** The marker of an aborted transaction: of those at an offset or later, so many are passed over. {@link #NONE} when there are no more. */
+    synchronized long abortMarkerFrom(long offset, int passedOver) {
+        if (aborted.size() <= passedOver || aborted.lastMarker() < offset) {
+            return NONE;
+        }
+        int position = aborted.firstEndingFrom(offset) + passedOver;
+        return position < aborted.size() ? aborted.get(position).markerOffset() : NONE;
     }
 
     /** The aborted transactions that may have records from one offset up to another, in the order in which they ended. */
     synchronized List<Aborted> aborted(long from, long to) {
         List<Aborted> found = new ArrayList<>();
-        for (int i = firstEndingFrom(from); i < aborted.size(); i++) {
-            Aborted each = aborted.get(i);
+        for (Aborted each : aborted.from(aborted.firstEndingFrom(from))) {
             if (each.firstOffset() < to) {
                 found.add(each);
             }
@@ -126,15 +138,20 @@ final class TransactionTable {
      *
      * @param batches as they follow each other in the log
      */
-    List<Aborted> aborted(Iterable<RecordBatch> batches) {
+    List<Aborted> aborted(Iterator<BatchHeader> batches) {
         long from = NONE;
         long to = 0;
+        long nextAbort = -1;
         Set<Long> markers = new HashSet<>();
-        for (RecordBatch batch : batches) {
+        while (batches.hasNext()) {
+            BatchHeader batch = batches.next();
             from = Math.min(from, batch.baseOffset());
             to = batch.nextOffset();
-            if (batch.isControl()) {
-                markers.add(batch.baseOffset());
+            if (batch.isControl() && batch.baseOffset() > nextAbort) {
+                nextAbort = abortMarkerFrom(batch.baseOffset(), 0);
+            }
+            if (batch.isControl() && batch.baseOffset() == nextAbort) {
+                markers.add(nextAbort);
             }
         }
         List<Aborted> found = new ArrayList<>(aborted(from, to));
@@ -190,31 +207,17 @@ final class TransactionTable {
         open.putAll(all);
     }
 
-    /** Position of the first that ended at an offset or later. */
-    private int firstEndingFrom(long offset) {
-        int low = 0;
-        int high = aborted.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (aborted.get(middle).markerOffset() < offset) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
-    }
-
     /** Whether there is no room for one more that may be aborted. */
     synchronized boolean isFull() {
         return aborted.size() >= MOST_ABORTED;
     }
 
     synchronized boolean isEmpty() {
-        return open.isEmpty() && aborted.isEmpty();
+        return open.isEmpty() && aborted.size() == 0;
     }
 
     synchronized void clear() {
+        forgottenBelow = 0;
         open.clear();
         aborted.clear();
     }
@@ -228,7 +231,7 @@ final class TransactionTable {
             out.writeLong(each.getValue().since());
         }
         out.writeInt(aborted.size());
-        for (Aborted each : aborted) {
+        for (Aborted each : aborted.from(0)) {
             out.writeLong(each.producerId());
             out.writeLong(each.firstOffset());
             out.writeLong(each.markerOffset());

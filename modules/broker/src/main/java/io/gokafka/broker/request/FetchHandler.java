@@ -24,6 +24,9 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
     /** The most that one fetch answers, so that readers cannot fill the memory. */
     private static final int MOST_BYTES = 64 << 20;
 
+    /** An answer that lists so many aborted transactions gets no records of further partitions. */
+    private static final int MOST_ABORTED = 10_000;
+
     private final TopicLookup lookup;
     private final Failures failures;
 
@@ -77,6 +80,7 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
                 new ArrayList<>(request.partitions().size());
         int left = Math.min(request.maxBytes(), MOST_BYTES);
         boolean first = true;
+        int aborted = 0;
         for (Fetch.Partition wanted : request.partitions()) {
             // The first batch comes whatever its size, so that a reader always gets on; later partitions wait their
             // turn.
@@ -87,6 +91,8 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
                 result = withoutRecords(result);
             }
             left -= Math.min(left, result.records().size());
+            aborted += result.aborted().size();
+            left = aborted < MOST_ABORTED ? left : 0;
             first &= result.records().size() == 0;
             results.add(result);
         }

@@ -194,7 +194,7 @@ final class CompactedReplica {
             List<RecordBatch> batches = Batches.in(log.read(at, limit, maxBytes));
             PriorityQueue<TransactionTable.Aborted> aborted =
                     new PriorityQueue<>(Comparator.comparingLong(TransactionTable.Aborted::firstOffset));
-            aborted.addAll(state.transactions().aborted(batches));
+            aborted.addAll(state.transactions().aborted(new SliceHeaders(log.read(at, limit, maxBytes))));
             Set<Long> skipped = new HashSet<>();
             for (RecordBatch batch : batches) {
                 while (!aborted.isEmpty() && aborted.peek().firstOffset() <= batch.lastOffset()) {

@@ -22,19 +22,24 @@ import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.broker.fake.TransactionBatches;
 import io.gokafka.tck.consensus.Await;
+import io.gokafka.tck.storage.Batches;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -364,6 +369,63 @@ final class TransactionTest {
         assertEquals(ErrorCode.OVERLOADED, refusal(batch(7, 0, 0, "b")));
         Await.result(world.partition().deleteRecords(end + 1, PartitionWorld.LONG));
         assertEquals(end + 1, begin(7, 0, "b"));
+    }
+
+    @Test
+    void theAbortedTransactionsOfAReadAreFoundWithoutACopyOfItsRecords() {
+        world.configure(Map.of("max.message.bytes", "1048576"));
+        begin(7, 0, "x".repeat(500_000));
+        Await.result(end(7, 0, false, 1));
+        PartitionReader reader = world.partition().reader();
+        try (LogSlice slice = reader.read(0, 1 << 20, Isolation.READ_COMMITTED)) {
+            MeasuredSlice measured = new MeasuredSlice(slice, new AtomicLong());
+            assertEquals(List.of(new AbortedTransaction(7, 0)), reader.aborted(0, measured));
+            assertEquals(2L * RecordBatch.HEADER_SIZE, measured.read().get());
+        }
+    }
+
+    /** Counts the bytes that are read of a slice. */
+    private record MeasuredSlice(LogSlice slice, AtomicLong read) implements LogSlice {
+        @Override
+        public int size() {
+            return slice.size();
+        }
+
+        @Override
+        public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
+            read.addAndGet(count);
+            return slice.transferTo(position, count, target);
+        }
+
+        @Override
+        public ByteBuffer toBuffer() {
+            read.addAndGet(size());
+            return slice.toBuffer();
+        }
+
+        @Override
+        public void close() {
+            slice.close();
+        }
+    }
+
+    @Test
+    void aReadEndsBeforeItsListOfAbortedTransactionsGetsLong() {
+        int count = PartitionReader.MOST_ABORTED_A_READ + 100;
+        world.group().follow(Optional.of(PartitionWorld.OTHER));
+        for (int i = 0; i < count; i++) {
+            world.group().receive(batch(7, 0, i, "a"));
+            world.group().receive(TransactionBatches.aborted(7, 0, i + 1));
+        }
+        world.group().commit();
+        PartitionReader reader = world.partition().reader();
+        try (LogSlice slice = reader.read(0, 50 << 20, Isolation.READ_COMMITTED)) {
+            List<AbortedTransaction> aborted = reader.aborted(0, slice);
+            assertEquals(PartitionReader.MOST_ABORTED_A_READ + 1, aborted.size());
+            assertEquals(
+                    2 * aborted.size() - 1,
+                    Batches.in(LogSlice.of(slice.toBuffer())).size());
+        }
     }
 
     /** The image of a partition that has as many as there may be. */
