@@ -57,10 +57,14 @@ public final class TransactionQuestions implements TransactionCheck {
 
     private static long numberOf(JoinTransaction.Result result, TopicPartition partition) {
         Failure failure = result.failures().get(partition);
-        if (failure != null) {
-            throw failure.toException();
+        if (failure == null) {
+            return result.number();
         }
-        return result.number();
+        // The leader that asks has the partition, so the coordinator has not heard of it yet.
+        throw failure.code() == ErrorCode.UNKNOWN_PARTITION
+                ? new RequestException(
+                        ErrorCode.UNAVAILABLE, "the coordinator does not know " + partition + " yet; try again")
+                : failure.toException();
     }
 
     private CompletableFuture<JoinTransaction.Result> search(JoinTransaction request) {

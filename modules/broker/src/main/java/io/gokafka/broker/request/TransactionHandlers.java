@@ -2,6 +2,7 @@ package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.EndTransaction;
@@ -16,10 +17,12 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.hosting.TransactionParts;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.transaction.TransactionCoordinator;
 import io.gokafka.broker.transaction.TransactionsState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +41,12 @@ final class TransactionHandlers {
 
     /** A partition that cannot commit does not hold up the answer about the others for longer. */
     private static final long MARKER_SECONDS = 2;
+
+    /** A new cluster raises its level soon after its start, and the refusal for too low a level is fatal for Kafka's clients. */
+    private static final Duration LEVEL_RAISED_WITHIN = Duration.ofSeconds(3);
+
+    /** A client may know of a new topic before this broker does, and librdkafka aborts a transaction of which a part cannot join. */
+    private static final Duration TOPIC_KNOWN_WITHIN = Duration.ofSeconds(1);
 
     private final ClusterMetadata metadata;
     private final ClusterDirectory directory;
@@ -96,6 +105,7 @@ final class TransactionHandlers {
 
     private FindTransactionCoordinator.Result find(FindTransactionCoordinator request, RequestContext context)
             throws InterruptedException {
+        metadata.await(image -> image.level().includes(FeatureLevel.TRANSACTIONS), LEVEL_RAISED_WITHIN);
         checkLevel();
         if (metadata.image().topic(TransactionsState.TOPIC).isEmpty()) {
             creation.ensureTransactionsTopic(TRANSACTIONS_TOPIC, context);
@@ -110,15 +120,26 @@ final class TransactionHandlers {
     /** Offsets may be committed in a transaction before any group has asked for its coordinator. */
     private CompletableFuture<JoinTransaction.Result> join(JoinTransaction request, RequestContext context) {
         TransactionCoordinator coordinator = coordinator(request.transactionalId());
-        if (request.group().isEmpty()
-                || metadata.image().topic(TopicNames.CONSUMER_OFFSETS).isPresent()) {
+        boolean lacksOffsetsTopic = request.group().isPresent()
+                && metadata.image().topic(TopicNames.CONSUMER_OFFSETS).isEmpty();
+        if (!lacksOffsetsTopic && hasAll(metadata.image(), request.partitions())) {
             return coordinator.join(request);
         }
-        BlockingHandler<JoinTransaction, JoinTransaction.Result> creating = (r, c) -> {
-            creation.ensureOffsetsTopic(OFFSETS_TOPIC, c);
+        BlockingHandler<JoinTransaction, JoinTransaction.Result> waiting = (r, c) -> {
+            if (lacksOffsetsTopic) {
+                creation.ensureOffsetsTopic(OFFSETS_TOPIC, c);
+            }
+            metadata.await(image -> hasAll(image, r.partitions()), TOPIC_KNOWN_WITHIN);
             return coordinator.join(r).join();
         };
-        return creating.handle(request, context);
+        return waiting.handle(request, context);
+    }
+
+    private static boolean hasAll(ClusterImage image, List<TopicPartition> partitions) {
+        return partitions.stream()
+                .allMatch(p -> image.topic(p.topic())
+                        .filter(topic -> p.partition() < topic.partitionCount())
+                        .isPresent());
     }
 
     private ListTransactions.Result list() {

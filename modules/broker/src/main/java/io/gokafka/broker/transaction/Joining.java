@@ -55,7 +55,11 @@ final class Joining {
             if (failure.isPresent()) {
                 failures.put(partition, failure.get());
             } else if (!isIn(producer, partition)) {
-                topic(producer, partition.topic()).ifPresent(topic -> more.put(partition, topic));
+                topic(producer, partition.topic())
+                        .ifPresentOrElse(
+                                topic -> more.put(partition, topic),
+                                () -> failures.put(
+                                        partition, unknown(partition.topic()))); // deleted since the first look
             }
         }
         if (producer.partitions().size() + more.size() > MOST_PARTITIONS) {
@@ -108,7 +112,7 @@ final class Joining {
         }
         OptionalInt count = topics.partitionCount(topic);
         if (count.isEmpty()) {
-            return Optional.of(Failure.of(ErrorCode.UNKNOWN_TOPIC, "topic '" + topic + "' does not exist"));
+            return Optional.of(unknown(topic));
         }
         if (partition.partition() < 0 || partition.partition() >= count.getAsInt()) {
             return Optional.of(Failure.of(
@@ -117,5 +121,9 @@ final class Joining {
                             + partition.partition()));
         }
         return Optional.empty();
+    }
+
+    private static Failure unknown(String topic) {
+        return Failure.of(ErrorCode.UNKNOWN_TOPIC, "topic '" + topic + "' does not exist");
     }
 }

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -196,5 +197,25 @@ final class TransactionHandlersTest {
                 .toList();
         assertEquals(List.of(Optional.of(ErrorCode.UNKNOWN_TOPIC_ID), Optional.empty()), failures);
         assertEquals(2, stableOffset());
+    }
+
+    @Test
+    void aProducerThatComesJustBeforeTheLevelIsRaisedIsNotRefused() {
+        CompletableFuture<FindTransactionCoordinator.Result> found = world.send(new FindTransactionCoordinator(ID));
+
+        raiseLevel();
+
+        assertEquals(BrokerWorld.SELF, Await.result(found).coordinator().id());
+    }
+
+    @Test
+    void aTopicThatTheCoordinatorIsAboutToHearOfJoins() {
+        ProducerIdentity producer = init();
+        CompletableFuture<JoinTransaction.Result> joined = world.send(new JoinTransaction(
+                ID, producer, List.of(INPUT, new TopicPartition("new", 0)), Optional.empty(), false));
+
+        world.createTopic("new", 1);
+
+        assertEquals(Map.of(), Await.result(joined).failures());
     }
 }

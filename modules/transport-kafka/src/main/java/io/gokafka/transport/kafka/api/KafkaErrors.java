@@ -129,6 +129,10 @@ public final class KafkaErrors {
                     TIMEOUT,
                     UNKNOWN_TOPIC,
                     UNKNOWN_PARTITION,
+                    UNKNOWN_TOPIC_ID,
+                    FENCED_TERM,
+                    UNKNOWN_TERM,
+                    DISK_FULL,
                     NOT_ENOUGH_REPLICAS,
                     NOT_ENOUGH_REPLICAS_AFTER_APPEND -> Errors.COORDINATOR_NOT_AVAILABLE;
             case OVERLOADED -> Errors.COORDINATOR_LOAD_IN_PROGRESS;
@@ -143,7 +147,6 @@ public final class KafkaErrors {
     public static Errors transaction(ErrorCode code) {
         return switch (code) {
             case UNSUPPORTED -> Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-            case DISK_FULL -> Errors.COORDINATOR_NOT_AVAILABLE;
             default -> coordinator(code);
         };
     }

@@ -56,7 +56,7 @@ final class OffsetCommitApi implements Api<OffsetCommitRequestData> {
 
     @Override
     public CompletableFuture<OffsetCommitResponseData> answer(OffsetCommitRequestData request, Call call) {
-        WantedOffsets wanted = new WantedOffsets();
+        WantedOffsets wanted = new WantedOffsets(requests.isOpen());
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         request.topics().forEach(topic -> response.topics().add(add(topic, wanted, call)));
         if (wanted.offsets().isEmpty()) {

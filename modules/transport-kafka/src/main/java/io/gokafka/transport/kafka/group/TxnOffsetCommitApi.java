@@ -54,7 +54,7 @@ final class TxnOffsetCommitApi implements Api<TxnOffsetCommitRequestData> {
 
     @Override
     public CompletableFuture<TxnOffsetCommitResponseData> answer(TxnOffsetCommitRequestData request, Call call) {
-        WantedOffsets wanted = new WantedOffsets();
+        WantedOffsets wanted = new WantedOffsets(requests.isOpen());
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
         request.topics().forEach(topic -> response.topics().add(add(topic, wanted, call)));
         if (wanted.offsets().isEmpty()) {

@@ -23,6 +23,17 @@ final class WantedOffsets {
     private final Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
     private final List<Pending> pending = new ArrayList<>();
 
+    private final boolean knowsTopics;
+
+    /**
+     * Without offsets.
+     *
+     * @param knowsTopics false while the broker starts or stops: a topic that it does not find may exist
+     */
+    WantedOffsets(boolean knowsTopics) {
+        this.knowsTopics = knowsTopics;
+    }
+
     /**
      * What is wanted of a partition.
      *
@@ -47,6 +58,10 @@ final class WantedOffsets {
      * @param refusal is told why the offset is not stored, now or later; not called when it is
      */
     void add(Optional<TopicDirectory.Topic> topic, Errors unknown, Wanted wanted, Consumer<Errors> refusal) {
+        if (!knowsTopics) {
+            refusal.accept(Errors.NOT_COORDINATOR);
+            return;
+        }
         if (topic.isEmpty()) {
             refusal.accept(unknown);
             return;
