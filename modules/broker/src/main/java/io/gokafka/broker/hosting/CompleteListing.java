@@ -1,8 +1,8 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -43,16 +43,16 @@ final class CompleteListing {
     /**
      * Asks the leaders that the metadata names; blocks.
      *
-     * @param oneTry how long to wait for each answer
+     * @param oneTry how long to wait for each list
      * @throws RequestException when a partition is not covered
      */
     static CompleteListing ask(ClusterImage image, Peers peers, Duration oneTry) throws InterruptedException {
         Map<Long, Listed> producers = new HashMap<>();
         for (Map.Entry<BrokerId, List<Led>> each : leaders(image).entrySet()) {
             BrokerId broker = each.getKey();
-            checkLeads(broker, each.getValue(), peers, oneTry);
+            checkLeads(broker, each.getValue(), peers);
             ListTransactions.Result list = peers.ask(broker, new ListTransactions(), oneTry);
-            checkLeads(broker, each.getValue(), peers, oneTry);
+            checkLeads(broker, each.getValue(), peers);
             list.transactions().forEach(listed -> producers.put(listed.producerId(), new Listed(broker, listed)));
         }
         return new CompleteListing(producers);
@@ -66,14 +66,9 @@ final class CompleteListing {
         return producers.values();
     }
 
-    /** Only the leader of the term that a request names answers it. */
-    private static void checkLeads(BrokerId broker, List<Led> partitions, Peers peers, Duration oneTry)
-            throws InterruptedException {
+    private static void checkLeads(BrokerId broker, List<Led> partitions, Peers peers) throws InterruptedException {
         for (Led led : partitions) {
-            var _ = peers.ask(
-                    broker,
-                    new ListOffsets(TransactionsState.TOPIC, led.partition, new ListOffsets.Query.Earliest(), led.term),
-                    oneTry);
+            peers.confirmLeads(broker, new TopicPartition(TransactionsState.TOPIC, led.partition), led.term);
         }
     }
 

@@ -197,7 +197,7 @@ final class BrokerCore implements AutoCloseable {
                         config.retention().compactionMemory()));
         parts.add("controller", new Controller(metadata, consensus));
         parts.add("level upgrade", new LevelUpgrade(self, metadata, peers));
-        parts.add("moves", new MoveWatch(metadata, peers::topicsOf));
+        parts.add("moves", new MoveWatch(metadata, peers::topicsOf, peers::confirmLeads));
         parts.add("replica watch", new ReplicaWatch(self, metadata, hosted, consensus, peers::ask));
         GroupTicks ticks = new GroupTicks(hosted, metadata, router::isOpen);
         parts.add("group ticks", Worker.start("group-ticks", GROUP_TICK, () -> {

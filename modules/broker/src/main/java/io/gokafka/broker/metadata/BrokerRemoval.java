@@ -122,7 +122,16 @@ public final class BrokerRemoval {
             }
             Thread.sleep(PAUSE);
         }
-        metadata.change(image -> RemovalDecisions.complete(image, id)).join();
+        metadata.change(image -> complete(image, id)).join();
+    }
+
+    /** The image that was waited for may have been out of date. */
+    private static List<ClusterRecord> complete(ClusterImage image, BrokerId id) {
+        List<ClusterRecord> changes = RemovalDecisions.complete(image, id);
+        if (!countOn(image, id).isEmpty()) {
+            throw new RequestException(ErrorCode.TIMEOUT, stillNeeded(image, id, List.of()));
+        }
+        return changes;
     }
 
     /** A leader cannot wait for its own departure: another one leads, and is asked again by whoever passed the request on. */
@@ -156,32 +165,25 @@ public final class BrokerRemoval {
                 .contains(id);
     }
 
-    /** A move that was changed or given up may have left it a vote that the metadata know nothing of. */
+    /** A move that was changed or given up may have left the broker a vote that the metadata knows nothing of. */
     private boolean isVoterElsewhere(BrokerId id) throws InterruptedException {
+        VoterViews views = new VoterViews();
         for (BrokerRegistered broker : metadata.image().brokers()) {
-            if (consensus.reachable().contains(broker.id()) && maySee(broker.id(), id)) {
-                return true;
+            if (consensus.reachable().contains(broker.id())) {
+                try {
+                    views.add(broker.id(), view.ask(broker.id()).topics());
+                } catch (RequestException e) {
+                    LOG.log(
+                            Level.INFO,
+                            "broker {0} stays until {1} says who votes: {2}",
+                            id,
+                            broker.id(),
+                            e.getMessage());
+                    return true;
+                }
             }
         }
-        return false;
-    }
-
-    /** One that does not answer yet, as it has just been started, may know of a partition that counts on the other. */
-    private boolean maySee(BrokerId broker, BrokerId voter) throws InterruptedException {
-        try {
-            return sees(broker, voter);
-        } catch (RequestException e) {
-            LOG.log(Level.INFO, "broker {0} stays until {1} says who votes: {2}", voter, broker, e.getMessage());
-            return true;
-        }
-    }
-
-    /** In partitions that a broker leads, or that nobody leads. */
-    private boolean sees(BrokerId broker, BrokerId voter) throws InterruptedException {
-        return view.ask(broker).topics().stream()
-                .flatMap(t -> t.partitions().stream())
-                .filter(p -> p.leader().filter(l -> !l.equals(broker)).isEmpty())
-                .anyMatch(p -> p.replicas().contains(voter));
+        return views.mayVote(id);
     }
 
     /** As the others see it, as far as they answer. */

@@ -303,6 +303,11 @@ public final class ClusterMetadata implements AutoCloseable {
         return ReassignmentDecisions.list(image(), request);
     }
 
+    /** The same by a confirmed read; fails with {@code NOT_LEADER} unless this broker leads the metadata. */
+    public CompletableFuture<ListReassignments.Result> confirmedReassignments(ListReassignments request) {
+        return life.machine().readConfirmed(state -> ReassignmentDecisions.list(state.view(), request));
+    }
+
     /** See {@link ClusterDecisions#reportLeaders}. */
     public CompletableFuture<ReportLeaders.Result> reportLeaders(ReportLeaders request) {
         return decide(state -> ClusterDecisions.reportLeaders(state, request));

@@ -1,6 +1,8 @@
 package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -31,16 +33,25 @@ public final class MoveWatch implements AutoCloseable {
         Metadata.Result ask(BrokerId broker, List<UUID> topics) throws InterruptedException;
     }
 
+    /** Asks a partition's leader for proof. */
+    public interface Confirmation {
+
+        /** Throws {@link RequestException} unless the broker leads in the term, and the voters of the term are committed. */
+        void confirmLeads(BrokerId broker, TopicPartition partition, long term) throws InterruptedException;
+    }
+
     private final ClusterMetadata metadata;
     private final View view;
+    private final Confirmation confirmation;
     private final Worker worker;
     /** The last image in which no partition moved that has a leader. */
     private ClusterImage still = ClusterImage.EMPTY;
 
     /** Starts the worker. */
-    public MoveWatch(ClusterMetadata metadata, View view) {
+    public MoveWatch(ClusterMetadata metadata, View view, Confirmation confirmation) {
         this.metadata = metadata;
         this.view = view;
+        this.confirmation = confirmation;
         this.worker = Worker.start("moves", INTERVAL, this::pass);
     }
 
@@ -57,7 +68,7 @@ public final class MoveWatch implements AutoCloseable {
         }
         Map<PartitionKey, List<BrokerId>> voters = new HashMap<>();
         for (Map.Entry<BrokerId, Set<UUID>> asked : topics.entrySet()) {
-            voters.putAll(votersAt(asked.getKey(), List.copyOf(asked.getValue())));
+            voters.putAll(votersAt(image, asked.getKey(), List.copyOf(asked.getValue())));
         }
         if (ReassignmentDecisions.completed(metadata.image(), voters).isEmpty()) {
             return;
@@ -87,14 +98,19 @@ public final class MoveWatch implements AutoCloseable {
         return topics;
     }
 
-    /** The voters of partitions that a broker leads; of others it knows less. */
-    private Map<PartitionKey, List<BrokerId>> votersAt(BrokerId broker, List<UUID> topics) throws InterruptedException {
+    /** The committed voters of the partitions that a broker leads, and whose moves are complete with those voters. */
+    private Map<PartitionKey, List<BrokerId>> votersAt(ClusterImage image, BrokerId broker, List<UUID> topics)
+            throws InterruptedException {
         Map<PartitionKey, List<BrokerId>> voters = new HashMap<>();
         try {
             for (Metadata.Topic topic : view.ask(broker, topics).topics()) {
                 for (Metadata.Partition partition : topic.partitions()) {
-                    if (partition.leader().filter(broker::equals).isPresent()) {
-                        voters.put(new PartitionKey(topic.id(), partition.partition()), partition.replicas());
+                    Map<PartitionKey, List<BrokerId>> told =
+                            Map.of(new PartitionKey(topic.id(), partition.partition()), partition.replicas());
+                    if (partition.leader().filter(broker::equals).isPresent()
+                            && !ReassignmentDecisions.completed(image, told).isEmpty()
+                            && isConfirmed(broker, topic.name(), partition)) {
+                        voters.putAll(told);
                     }
                 }
             }
@@ -102,6 +118,20 @@ public final class MoveWatch implements AutoCloseable {
             LOG.log(Level.DEBUG, "{0} does not tell who votes: {1}", broker, e.getMessage());
         }
         return voters;
+    }
+
+    /** A leader names new voters before they are committed. Until then the partition may still need a replica that the move takes away. */
+    private boolean isConfirmed(BrokerId broker, String topic, Metadata.Partition partition)
+            throws InterruptedException {
+        try {
+            confirmation.confirmLeads(broker, new TopicPartition(topic, partition.partition()), partition.term());
+            return true;
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.TIMEOUT) {
+                throw e; // the broker's other partitions would each take as long
+            }
+            return false;
+        }
     }
 
     @Override

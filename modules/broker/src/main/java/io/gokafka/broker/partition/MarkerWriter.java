@@ -68,7 +68,7 @@ final class MarkerWriter {
                         ? committed(underWay.get().proposal())
                         : refused(ErrorCode.OVERLOADED, "another marker of the same producer is on its way");
             }
-            return isRepeated(marker) ? allCommitted(leader.term()) : append(marker);
+            return isRepeated(marker) ? confirmRepeated(marker, leader.term()) : append(marker);
         } finally {
             turns.unlock();
         }
@@ -111,6 +111,11 @@ final class MarkerWriter {
         if (isForgotten && gate.ending(later.id()).isEmpty()) {
             var _ = append(new TransactionMarker(later.id(), later.epoch(), false, 0, 0));
         }
+    }
+
+    /** A marker without a number counts as repeated when nothing is open here, which a leader that was replaced cannot know. */
+    private CompletableFuture<Void> confirmRepeated(TransactionMarker marker, long term) {
+        return marker.number() == 0 ? replica.readBarrier().thenCompose(_ -> allCommitted(term)) : allCommitted(term);
     }
 
     /** The marker is in the log, but may not be committed yet. Until then it may be taken back, and the coordinator must not rely on it. */

@@ -2,8 +2,10 @@ package io.gokafka.broker.peer;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
@@ -84,6 +86,19 @@ public final class Peers {
     }
 
     /**
+     * Has a member prove that it leads a partition in a term, and that the first entry of the term is committed. That entry names the voters.
+     * Members of all versions answer: only such a leader tells the end of the log.
+     *
+     * @throws RequestException when the member does not prove it
+     */
+    public void confirmLeads(BrokerId broker, TopicPartition partition, long term) throws InterruptedException {
+        var _ = ask(
+                broker,
+                new ListOffsets(partition.topic(), partition.partition(), new ListOffsets.Query.Latest(), term),
+                ONE_TRY);
+    }
+
+    /**
      * Whether another broker makes a request of this one: by its proof; while the cluster has no secret yet, or this broker has not heard
      * of it, by its client id.
      */
@@ -108,8 +123,8 @@ public final class Peers {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RequestException refused) {
-                // Trouble with certificates between brokers is not the client's, and passes when an operator mends it.
-                throw refused.code() == ErrorCode.UNAUTHENTICATED
+                // Trouble with logins between brokers is not the client's, and passes.
+                throw refused.code() == ErrorCode.UNAUTHENTICATED || refused.code() == ErrorCode.SESSION_ENDED
                         ? new RequestException(
                                 ErrorCode.UNAVAILABLE, refused.failure().message())
                         : refused;

@@ -8,7 +8,6 @@ import io.gokafka.broker.metadata.ClusterImage.Placement;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 
 /** Moves partitions, and tells which are on the move. */
 final class ReassignmentHandlers {
@@ -25,9 +24,13 @@ final class ReassignmentHandlers {
     void addTo(RequestRouter router) {
         router.add(
                 ReassignPartition.class, (BlockingHandler<ReassignPartition, ReassignPartition.Result>) this::reassign);
-        router.add(
-                ListReassignments.class,
-                (request, context) -> CompletableFuture.completedFuture(metadata.reassignments(request)));
+        router.addBlocking(ListReassignments.class, this::list);
+    }
+
+    /** The metadata's leader answers: operators take a move that is not listed for complete, and stop the brokers that it has left. */
+    private ListReassignments.Result list(ListReassignments request, RequestContext context)
+            throws InterruptedException {
+        return leader.apply(request, () -> metadata.confirmedReassignments(request), context, SEEN_WITHIN);
     }
 
     /** Whoever asks this broker next sees what was decided. */

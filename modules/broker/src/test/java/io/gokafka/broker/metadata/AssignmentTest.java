@@ -11,6 +11,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
+import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.ReassignPartition;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,7 @@ final class AssignmentTest {
     private static final BrokerId OTHER = new BrokerId("other");
 
     private final BrokerWorld world = new BrokerWorld();
+    private final AtomicInteger looks = new AtomicInteger();
 
     @AfterEach
     void close() {
@@ -77,6 +80,39 @@ final class AssignmentTest {
         }
         assertEquals(2, topic().replicationFactor());
         assertEquals(List.of(SELF, OTHER), world.group("t", 0).status().voters());
+    }
+
+    @Test
+    void aMoveIsNotCompleteBeforeItsVotersAreCommitted() {
+        world.createTopic("t", 1);
+        joinOther();
+        FakeGroup group = world.group("t", 0);
+        group.holdCommits();
+        group.lead(); // as with each change of the voters
+        Await.result(world.send(new ReassignPartition("t", 0, Optional.of(List.of(SELF, OTHER)))));
+        Await.until("the voters are changed", () -> group.status().voters().contains(OTHER));
+
+        try (MoveWatch _ = watchMoves()) {
+            Await.until("it has looked again, or is done", () -> looks.get() > 1 || !isMoving());
+            assertTrue(isMoving());
+
+            group.commit();
+            Await.until("the move is complete", () -> !isMoving());
+        }
+    }
+
+    private boolean isMoving() {
+        return topic().placements().getFirst().isMoving();
+    }
+
+    @Test
+    void aMetadataLeaderThatWasReplacedListsNoMoves() {
+        world.consensus.group(LogId.CLUSTER).becomeStale();
+
+        Throwable refusal =
+                Await.failure(world.metadata.confirmedReassignments(new ListReassignments(Optional.empty())));
+
+        assertEquals(ErrorCode.NOT_LEADER, ((RequestException) refusal).code());
     }
 
     @Test
@@ -141,7 +177,17 @@ final class AssignmentTest {
     private MoveWatch watchMoves() {
         return new MoveWatch(
                 world.metadata,
-                (broker, topics) -> Await.result(world.send(new Metadata(List.of(), false, false, topics))));
+                (broker, topics) -> {
+                    looks.incrementAndGet();
+                    return Await.result(world.send(new Metadata(List.of(), false, false, topics)));
+                },
+                (broker, partition, term) -> world.send(new ListOffsets(
+                                partition.topic(), partition.partition(), new ListOffsets.Query.Latest(), term))
+                        .handle((end, fault) -> Optional.ofNullable((RequestException) fault))
+                        .join()
+                        .ifPresent(refusal -> {
+                            throw refusal;
+                        }));
     }
 
     /** Here and on the other one. */

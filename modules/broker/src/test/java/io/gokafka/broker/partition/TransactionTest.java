@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.record.TransactionMarker;
@@ -316,6 +317,15 @@ final class TransactionTest {
         assertEquals(2, stable());
         Await.result(end(7, EPOCH, false, 0));
         assertEquals(2, stable());
+    }
+
+    @Test
+    void aLeaderThatWasReplacedDoesNotSayThatNothingIsOpen() {
+        world.group().becomeStale();
+
+        Throwable refusal = Await.failure(end(7, EPOCH, true, 0));
+
+        assertEquals(ConsensusException.NotLeader.class, refusal.getClass());
     }
 
     @Test
