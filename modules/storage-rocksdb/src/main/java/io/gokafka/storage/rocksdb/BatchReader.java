@@ -3,6 +3,7 @@ package io.gokafka.storage.rocksdb;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import java.nio.ByteBuffer;
+import java.util.function.LongPredicate;
 
 /**
  * Reads the batches of a run of entries of a view into one buffer, which grows with what is there. For one read.
@@ -15,18 +16,30 @@ final class BatchReader {
     private final LogView view;
     private final Positions positions;
     private final ReadLimit limit;
+    private final LongPredicate mayGrowBy;
     private ByteBuffer bytes;
     /** The offset after the last batch; -1 before the first. */
     private long nextOffset = -1;
 
     private long nextIndex;
 
-    BatchReader(int number, LogView view, Positions positions, ReadLimit limit) {
+    /** @param mayGrowBy is asked before the buffer gets larger than {@link #firstCapacity}, with the further bytes; "no" ends the read */
+    BatchReader(int number, LogView view, Positions positions, ReadLimit limit, LongPredicate mayGrowBy) {
+        this.mayGrowBy = mayGrowBy;
         this.number = number;
         this.view = view;
         this.positions = positions;
         this.limit = limit;
-        this.bytes = ByteBuffer.allocate(Math.clamp(limit.bytes(), RecordBatch.HEADER_SIZE, FIRST_CAPACITY));
+        this.bytes = ByteBuffer.allocate(firstCapacity(limit));
+    }
+
+    static int firstCapacity(ReadLimit limit) {
+        return Math.clamp(limit.bytes(), RecordBatch.HEADER_SIZE, FIRST_CAPACITY);
+    }
+
+    /** Bytes of the heap that it takes now. */
+    int capacity() {
+        return bytes.capacity();
     }
 
     /**
@@ -80,10 +93,9 @@ final class BatchReader {
     private boolean readOne(Cursor cursor) {
         int size = cursor.value(bytes);
         if (size > bytes.remaining()) {
-            if (!limit.leavesRoomFor(size, bytes.position())) {
+            if (!limit.leavesRoomFor(size, bytes.position()) || !grow(size)) {
                 return false;
             }
-            grow(size);
             size = cursor.value(bytes);
         }
         RecordBatch batch = batch(size);
@@ -108,10 +120,14 @@ final class BatchReader {
         }
     }
 
-    private void grow(int size) {
+    private boolean grow(int size) {
         long needed = (long) bytes.position() + size;
         long wanted = Math.min(2L * bytes.capacity(), limit.bytes());
-        bytes = ByteBuffer.allocate((int) Math.min(MOST, Math.max(needed, wanted)))
-                .put(bytes.flip());
+        int capacity = (int) Math.min(MOST, Math.max(needed, wanted));
+        if (!mayGrowBy.test((long) capacity - bytes.capacity())) {
+            return false;
+        }
+        bytes = ByteBuffer.allocate(capacity).put(bytes.flip());
+        return true;
     }
 }

@@ -33,6 +33,7 @@ final class Database implements AutoCloseable {
     private final RocksDB rocks;
     private final Map<Family, ColumnFamilyHandle> handles = new EnumMap<>(Family.class);
     private final Leases leases = new Leases();
+    private final ReadMemory readMemory = new ReadMemory();
     private final AtomicLong drops = new AtomicLong();
     private final WriteOptions unsynced = new WriteOptions();
     private final ReadOptions lookUp = new ReadOptions();
@@ -286,5 +287,10 @@ final class Database implements AutoCloseable {
             walk.close();
             options.close();
         }
+    }
+
+    /** The heap for what clients read of all logs. */
+    ReadMemory readMemory() {
+        return readMemory;
     }
 }

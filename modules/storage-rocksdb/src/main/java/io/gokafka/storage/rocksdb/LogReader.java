@@ -4,6 +4,7 @@ import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.support.LogChecks;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -11,7 +12,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * Reads a log. Slices are copies in memory: they outlive everything.
+ * Reads a log. Slices are copies in memory, and outlive everything. The reads of clients share a {@link ReadMemory};
+ * replication and compaction bound their own.
  *
  * <p>Safe for use by several threads.
  */
@@ -41,12 +43,44 @@ final class LogReader {
 
     private LogSlice slice(LogView view, long offset, ReadLimit limit) {
         long from = indexOf(view, offset);
-        BatchReader reader = reader(view, limit);
-        ByteBuffer bytes = copy(reader, from, view.bounds().lastIndex());
-        if (bytes.hasRemaining()) {
-            hints.endedBefore(view.epoch(), reader.nextOffset(), reader.nextIndex());
+        ReadMemory memory = database.readMemory();
+        if (!memory.tryTake(BatchReader.firstCapacity(limit))) {
+            return deferred(view, from, limit);
         }
-        return LogSlice.of(bytes);
+        BatchReader reader = new BatchReader(state.number(), view, positions, limit, memory::tryTake);
+        boolean isKept = false;
+        try {
+            ByteBuffer bytes = copy(reader, from, view.bounds().lastIndex());
+            isKept = bytes.hasRemaining();
+            if (!isKept) {
+                return deferred(view, from, limit);
+            }
+            hints.endedBefore(view.epoch(), reader.nextOffset(), reader.nextIndex());
+            return new CopiedSlice(bytes, memory);
+        } finally {
+            if (!isKept) {
+                memory.giveBack(reader.capacity());
+            }
+        }
+    }
+
+    /** The first batch alone, of which nothing is read yet; empty when it ends beyond the limit. */
+    private LogSlice deferred(LogView view, long index, ReadLimit limit) {
+        EntryPosition entry = positions.at(view, index).entry();
+        return entry.nextOffset() > limit.offset()
+                ? LogSlice.EMPTY
+                : new DeferredSlice(entry.sizeInBytes(), () -> batchOf(entry), database.readMemory());
+    }
+
+    private ByteBuffer batchOf(EntryPosition entry) {
+        return consistently(view -> {
+            Optional<EntryPosition> now = finder.atIndex(view, entry.index()).map(StoredPosition::entry);
+            if (!now.equals(Optional.of(entry))) {
+                throw new StorageException("entry " + entry.index() + " of log " + state.id()
+                        + " was deleted or compacted before it was sent");
+            }
+            return copy(reader(view, ReadLimit.ofEntries(entry.sizeInBytes())), entry.index(), entry.index());
+        });
     }
 
     private long indexOf(LogView view, long offset) {
@@ -73,7 +107,7 @@ final class LogReader {
     }
 
     private BatchReader reader(LogView view, ReadLimit limit) {
-        return new BatchReader(state.number(), view, positions, limit);
+        return new BatchReader(state.number(), view, positions, limit, _ -> true);
     }
 
     private ByteBuffer copy(BatchReader reader, long from, long to) {
@@ -106,6 +140,9 @@ final class LogReader {
                 T result = NativeCalls.call(() -> read.apply(view));
                 if (state.view().epoch() == view.epoch()) {
                     return result;
+                }
+                if (result instanceof LogSlice outdated) {
+                    outdated.close();
                 }
             } catch (LostEntryException e) {
                 state.checkOpen();

@@ -89,7 +89,7 @@ final class LogRewriter {
 
     private ByteBuffer read(Part part, long from) {
         ReadLimit limit = ReadLimit.ofEntries(Draft.WRITE_BYTES);
-        BatchReader reader = new BatchReader(state.number(), part.view(), positions, limit);
+        BatchReader reader = new BatchReader(state.number(), part.view(), positions, limit, _ -> true);
         try (Cursor cursor = database.cursor(Family.ENTRIES)) {
             return reader.read(cursor, from, part.toIndex());
         }

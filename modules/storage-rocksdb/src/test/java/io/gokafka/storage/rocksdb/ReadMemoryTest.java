@@ -1,0 +1,89 @@
+package io.gokafka.storage.rocksdb;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.tck.storage.Batches;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads of a log of ten batches of 200 kB, with 1 MB of memory for them. */
+class ReadMemoryTest {
+    private static final int MEMORY = 1_000_000;
+
+    @TempDir
+    Path directory;
+
+    private World world;
+    private PartitionLog log;
+    private ReadMemory memory;
+
+    @BeforeEach
+    void fill() {
+        world = World.open(directory);
+        ReplicaStore store = world.open(World.LOG);
+        World.fill(store, 10, 200_000);
+        log = store.log();
+        memory = world.storage().database().readMemory();
+        assertTrue(memory.tryTake(memory.free() - MEMORY));
+    }
+
+    @AfterEach
+    void close() {
+        world.close();
+    }
+
+    private static byte[] sent(LogSlice slice) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        while (bytes.size() < slice.size()) {
+            assertTrue(slice.transferTo(bytes.size(), slice.size(), Channels.newChannel(bytes)) > 0);
+        }
+        return bytes.toByteArray();
+    }
+
+    @Test
+    void readsTogetherKeepNoMoreThanTheMemoryAndEachGetsABatch() throws IOException {
+        try (LogSlice first = log.read(0, 10, Integer.MAX_VALUE);
+                LogSlice second = log.read(3, 10, Integer.MAX_VALUE);
+                LogSlice batch = log.readEntries(4, 4, 1)) {
+            assertEquals(4 * batch.size(), first.size());
+            assertArrayEquals(sent(batch), sent(second));
+            assertEquals(batch.toBuffer(), second.toBuffer());
+            assertEquals(MEMORY - first.size(), memory.free());
+        }
+        assertEquals(MEMORY, memory.free());
+    }
+
+    @Test
+    void aBatchThatGotNoMemoryIsKeptWhenThereIsSomeLater() throws IOException {
+        assertTrue(memory.tryTake(MEMORY));
+        try (LogSlice slice = log.read(3, 10, Integer.MAX_VALUE)) {
+            memory.giveBack(MEMORY);
+            assertEquals(MEMORY - sent(slice).length, memory.free());
+        }
+        assertEquals(MEMORY, memory.free());
+    }
+
+    @Test
+    void aBatchThatGotNoMemoryAndWasReplacedIsNotSent() {
+        assertTrue(memory.tryTake(MEMORY));
+        try (LogSlice slice = log.read(3, 10, Integer.MAX_VALUE)) {
+            log.truncateSuffix(4);
+            log.append(4, List.of(Batches.of(2, World.text(3, 200_000))));
+            assertThrows(StorageException.class, () -> sent(slice));
+        }
+    }
+}
