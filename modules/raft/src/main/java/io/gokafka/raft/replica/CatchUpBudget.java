@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -60,11 +61,29 @@ public final class CatchUpBudget {
     }
 
     private final int size;
+    private final long mostCached;
+    private final AtomicLong cached = new AtomicLong();
     private final Map<BrokerId, Peer> peers = new ConcurrentHashMap<>();
 
     /** Of so many bytes for each broker. */
     public CatchUpBudget(int size) {
+        this(size, Runtime.getRuntime().maxMemory() / 4);
+    }
+
+    /** @param mostCached bytes above which the {@link TailCache}s of all groups together keep no committed entries */
+    CatchUpBudget(int size, long mostCached) {
         this.size = size;
+        this.mostCached = mostCached;
+    }
+
+    /** A {@link TailCache} has grown by so many bytes, or shrunk when they are negative. */
+    void cached(long bytes) {
+        cached.addAndGet(bytes);
+    }
+
+    /** Whether replicas that lag have to be fed from the disk, because the caches of all groups take too much. */
+    boolean cachesTooMuch() {
+        return cached.get() > mostCached;
     }
 
     /**

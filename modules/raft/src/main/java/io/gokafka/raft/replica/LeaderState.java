@@ -59,7 +59,8 @@ final class LeaderState {
         return logState.commit() >= termStart;
     }
 
-    @Nullable Progress progressOf(BrokerId replica) {
+    @Nullable
+    Progress progressOf(BrokerId replica) {
         return others.get(replica);
     }
 
@@ -238,7 +239,7 @@ final class LeaderState {
             everywhere =
                     Math.min(everywhere, progress.mode() == Progress.Mode.STREAM ? progress.next() - 1 : everywhere);
         }
-        replicator.forgetUpTo(everywhere);
+        replicator.forgetUpTo(context.options().catchUp().cachesTooMuch() ? logState.commit() : everywhere);
     }
 
     private long durableAt(BrokerId voter) {
@@ -312,5 +313,6 @@ final class LeaderState {
         barriers.clear();
         others.values().forEach(this::end);
         others.clear();
+        replicator.forgetUpTo(Long.MAX_VALUE);
     }
 }

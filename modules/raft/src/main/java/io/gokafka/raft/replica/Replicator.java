@@ -31,7 +31,7 @@ final class Replicator {
         this.context = context;
         this.roles = roles;
         this.term = term;
-        this.tail = new TailCache(context.settings().window());
+        this.tail = new TailCache(context.settings().window(), context.options().catchUp());
         this.snapshots = new SnapshotSender(context, this, term);
     }
 

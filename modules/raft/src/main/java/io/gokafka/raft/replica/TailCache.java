@@ -15,12 +15,14 @@ final class TailCache {
     private record Kept(EntryChunk chunk, long position) {}
 
     private final int maxBytes;
+    private final CatchUpBudget broker;
     private final Deque<EntryChunk> chunks = new ArrayDeque<>();
     private final Map<Long, Kept> byFirst = new HashMap<>();
     private long bytes;
     private long added;
 
-    TailCache(int maxBytes) {
+    TailCache(int maxBytes, CatchUpBudget broker) {
+        this.broker = broker;
         this.maxBytes = maxBytes;
     }
 
@@ -29,6 +31,7 @@ final class TailCache {
         byFirst.put(chunk.first(), new Kept(chunk, added));
         added += chunk.length();
         bytes += chunk.length();
+        broker.cached(chunk.length());
         while (bytes > maxBytes && chunks.size() > 1) {
             removeFirst();
         }
@@ -69,5 +72,6 @@ final class TailCache {
         EntryChunk gone = chunks.removeFirst();
         byFirst.remove(gone.first());
         bytes -= gone.length();
+        broker.cached(-gone.length());
     }
 }
