@@ -29,7 +29,7 @@ final class IdentityFile {
     private IdentityFile() {}
 
     static Optional<Identity> read(Path file) throws IOException {
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) { // a file that cannot be looked at is not a missing one
             return Optional.empty();
         }
         try {

@@ -11,6 +11,7 @@ import io.gokafka.api.storage.support.TermTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Appends entries, and begins a new segment when the last is full or old, or all of its records are deleted.
@@ -114,7 +115,29 @@ final class LogAppender {
             segment.write(run.getFirst().buffer().slice(), start);
             return;
         }
-        ByteBuffer gathered = context.shared().buffers().take();
+        WriteBuffers buffers = context.shared().buffers();
+        Optional<ByteBuffer> buffer = buffers.beginAppend();
+        if (buffer.isEmpty()) {
+            writeEach(segment, start, run);
+            return;
+        }
+        try {
+            writeGathered(segment, start, run, buffer.get());
+        } finally {
+            buffers.endAppend(buffer.get());
+        }
+    }
+
+    private static void writeEach(Segment segment, long start, List<RecordBatch> run) throws IOException {
+        long position = start;
+        for (RecordBatch batch : run) {
+            segment.write(batch.buffer().slice(), position);
+            position += batch.sizeInBytes();
+        }
+    }
+
+    private void writeGathered(Segment segment, long start, List<RecordBatch> run, ByteBuffer gathered)
+            throws IOException {
         long position = start;
         for (RecordBatch batch : run) {
             ByteBuffer bytes = batch.buffer();
@@ -128,7 +151,6 @@ final class LogAppender {
             }
         }
         flush(segment, position, gathered);
-        context.shared().buffers().giveBack(gathered);
     }
 
     private static int flush(Segment segment, long position, ByteBuffer gathered) throws IOException {

@@ -143,7 +143,7 @@ final class LogRecovery {
     private void checkFiles() throws IOException {
         for (Segment segment : segments) {
             Path path = segment.path();
-            if (!Files.exists(path)) {
+            if (DiskFiles.isAbsent(path)) {
                 throw new CorruptLogException(path + " is missing");
             }
             // A truncation may have been interrupted before it cut the file.

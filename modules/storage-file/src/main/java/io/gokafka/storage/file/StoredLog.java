@@ -1,7 +1,6 @@
 package io.gokafka.storage.file;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -50,7 +49,7 @@ record StoredLog(Path directory, Manifest manifest, List<Segment> segments) impl
 
     /** Bytes of a segment's file; -1 when there is none. */
     static long fileSize(Segment segment) throws IOException {
-        return Files.exists(segment.path()) ? Files.size(segment.path()) : -1;
+        return DiskFiles.sizeOf(segment.path());
     }
 
     @Override

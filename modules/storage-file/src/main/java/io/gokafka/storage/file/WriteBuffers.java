@@ -1,7 +1,9 @@
 package io.gokafka.storage.file;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -12,11 +14,26 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class WriteBuffers {
     static final int SIZE = 1 << 20;
-    private static final int KEPT = 4;
+
+    /** So many appends have a buffer at once, and so many buffers are kept. More processors or partitions take no more memory. */
+    static final int KEPT = 16;
 
     private final ConcurrentLinkedQueue<ByteBuffer> idle = new ConcurrentLinkedQueue<>();
     private final AtomicInteger idleCount = new AtomicInteger();
 
+    private final Semaphore appends = new Semaphore(KEPT);
+
+    /** A buffer for an append, which can do without one. Give it back by {@link #endAppend}. */
+    Optional<ByteBuffer> beginAppend() {
+        return appends.tryAcquire() ? Optional.of(take()) : Optional.empty();
+    }
+
+    void endAppend(ByteBuffer buffer) {
+        giveBack(buffer);
+        appends.release();
+    }
+
+    /** A buffer for work of which little runs at once: the journal, compaction, the opening of logs. */
     ByteBuffer take() {
         ByteBuffer buffer = idle.poll();
         if (buffer == null) {
