@@ -1,11 +1,12 @@
 package io.gokafka.broker.compaction;
 
 import io.gokafka.api.record.RecordBatch;
-import java.util.HashMap;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.PrimitiveIterator;
+import java.util.function.IntPredicate;
+import java.util.stream.LongStream;
 
 /**
  * The transactions that were aborted in a part of a log: what they wrote has never been there for readers.
@@ -25,20 +26,84 @@ public final class AbortedTransactions {
      */
     public record Span(long producerId, long firstOffset, long markerOffset) {}
 
-    /** Of each producer the offsets of the markers, by the first offsets. */
-    private final Map<Long, NavigableMap<Long, Long>> markers = new HashMap<>();
+    /** Collects them with 24 bytes for each, as a partition may have a million. For one thread. */
+    public static final class Builder {
+        private final LongStream.Builder producers = LongStream.builder();
+        private final LongStream.Builder firsts = LongStream.builder();
+        private final LongStream.Builder markers = LongStream.builder();
 
+        /** Adds one. Those of one producer come in the order of their offsets. */
+        public void add(long producerId, long firstOffset, long markerOffset) {
+            producers.add(producerId);
+            firsts.add(firstOffset);
+            markers.add(markerOffset);
+        }
+
+        /** Those that were added; once. */
+        public AbortedTransactions build() {
+            return new AbortedTransactions(this);
+        }
+    }
+
+    /** The producer of each transaction, sorted. The other arrays have the same order, and by offset within a producer. */
+    private final long[] producers;
+
+    private final long[] firsts;
+    private final long[] markers;
+
+    /** Of spans in any order. */
     public AbortedTransactions(List<Span> spans) {
-        for (Span span : spans) {
-            markers.computeIfAbsent(span.producerId(), _ -> new TreeMap<>())
-                    .put(span.firstOffset(), span.markerOffset());
+        this(collect(spans));
+    }
+
+    private static Builder collect(List<Span> spans) {
+        Builder all = new Builder();
+        spans.stream()
+                .sorted(Comparator.comparingLong(Span::firstOffset))
+                .forEach(span -> all.add(span.producerId(), span.firstOffset(), span.markerOffset()));
+        return all;
+    }
+
+    private AbortedTransactions(Builder added) {
+        long[] unsorted = added.producers.build().toArray();
+        producers = unsorted.clone();
+        Arrays.sort(producers);
+        firsts = new long[producers.length];
+        markers = new long[producers.length];
+        PrimitiveIterator.OfLong first = added.firsts.build().iterator();
+        PrimitiveIterator.OfLong marker = added.markers.build().iterator();
+        int[] placed = new int[producers.length];
+        for (long producer : unsorted) {
+            int start = firstWhere(at -> producers[at] >= producer);
+            int place = start + placed[start]++;
+            firsts[place] = first.nextLong();
+            markers[place] = marker.nextLong();
         }
     }
 
     /** Whether a batch of records was written in one of them. */
     boolean has(RecordBatch batch) {
-        NavigableMap<Long, Long> ofProducer = batch.isTransactional() ? markers.get(batch.producerId()) : null;
-        Map.Entry<Long, Long> last = ofProducer == null ? null : ofProducer.floorEntry(batch.baseOffset());
-        return last != null && batch.baseOffset() < last.getValue();
+        if (!batch.isTransactional()) {
+            return false;
+        }
+        long producer = batch.producerId();
+        long offset = batch.baseOffset();
+        int last = firstWhere(at -> producers[at] > producer || (producers[at] == producer && firsts[at] > offset)) - 1;
+        return last >= 0 && producers[last] == producer && offset < markers[last];
+    }
+
+    /** The first position that passes a test which all later ones pass too. */
+    private int firstWhere(IntPredicate test) {
+        int low = 0;
+        int high = producers.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (test.test(middle)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
     }
 }

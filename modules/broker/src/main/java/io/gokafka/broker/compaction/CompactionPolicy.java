@@ -12,6 +12,9 @@ import java.util.Optional;
  * any more, once there is enough in them that was not compacted, or it is too old. Pure.
  */
 public final class CompactionPolicy {
+    /** The longest time between two urgent marks. */
+    private static final long URGENT_PAUSE_MILLIS = Duration.ofHours(1).toMillis();
+
     private CompactionPolicy() {}
 
     /**
@@ -55,15 +58,41 @@ public final class CompactionPolicy {
         if (upTo == marked || !(overdue || dirty > config.minDirtyRatio() * (clean + dirty))) {
             return Optional.empty();
         }
+        return Optional.of(mark(upTo, log, history, config, producersKept, now));
+    }
+
+    /**
+     * The next mark of a partition that must get rid of aborted transactions; empty when the last mark is too recent. It needs no new records,
+     * and covers the active segment too. Aborted transactions are forgotten only by a mark that comes long enough after the one that covered them.
+     */
+    public static Optional<CompactionMark> urgent(
+            View log, CompactionHistory history, Compaction config, Duration producersKept, long now) {
+        long pause = Math.min(URGENT_PAUSE_MILLIS, Math.max(config.tombstoneMillis(), producersKept.toMillis()));
+        if (history.mark().time() > now - pause) {
+            return Optional.empty();
+        }
+        long upTo = log.segments().stream()
+                .takeWhile(segment -> !isTooNew(segment, config.minLagMillis(), now))
+                .mapToLong(segment -> Math.min(segment.nextOffset(), log.stableOffset()))
+                .reduce(history.mark().upTo(), Math::max);
+        return Optional.of(mark(upTo, log, history, config, producersKept, now));
+    }
+
+    private static CompactionMark mark(
+            long upTo, View log, CompactionHistory history, Compaction config, Duration producersKept, long now) {
         // A replica that has not got a tombstone yet would keep what it deletes for ever if it were not given it.
         long tombstones = Math.min(log.heldByAll(), history.coveredAt(now - config.tombstoneMillis()));
         long producers = history.coveredAt(now - producersKept.toMillis());
-        return Optional.of(new CompactionMark(upTo, Math.min(upTo, tombstones), Math.min(upTo, producers), now)
-                .after(history.mark()));
+        return new CompactionMark(upTo, Math.min(upTo, tombstones), Math.min(upTo, producers), now)
+                .after(history.mark());
     }
 
     private static boolean canCompact(LogSegment segment, long stableOffset, long minLag, long now) {
-        boolean tooNew = minLag > 0 && segment.maxTimestamp() > now - minLag;
+        boolean tooNew = isTooNew(segment, minLag, now);
         return !segment.active() && segment.nextOffset() <= stableOffset && !tooNew;
+    }
+
+    private static boolean isTooNew(LogSegment segment, long minLag, long now) {
+        return minLag > 0 && segment.maxTimestamp() > now - minLag;
     }
 }

@@ -42,6 +42,7 @@ import io.gokafka.broker.partition.Background;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.partition.TableBudget;
 import io.gokafka.broker.peer.LevelUpgrade;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.PartitionLeader;
@@ -330,7 +331,8 @@ final class BrokerCore implements AutoCloseable {
                 config.retention().producerExpiration(),
                 Background.threads(),
                 space,
-                transactions.check());
+                transactions.check(),
+                TableBudget.ofHeap(Runtime.getRuntime().maxMemory()));
         return new PartitionFactory(storage, defaults, services, groups, transactions.services(), reports);
     }
 

@@ -8,6 +8,7 @@ import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.LogBounds;
+import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.Snapshot;
@@ -16,11 +17,13 @@ import io.gokafka.broker.compaction.CompactionPolicy;
 import io.gokafka.broker.compaction.LogCleaner;
 import io.gokafka.broker.topic.TopicConfig;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Compacts a partition: its leader proposes what is to be compacted, and every replica does so to its own log once that is committed.
@@ -56,28 +59,52 @@ final class Compaction {
     }
 
     /**
-     * Proposes to compact more of the log when it is time for it and this replica leads. One thing after the other: not before this
-     * replica has done what was decided last.
+     * Proposes to compact more of the log when it is time for it and this replica leads. That is not before this replica has
+     * done what was decided last, unless the partition is short of room for aborted transactions.
      */
     void decide(TopicConfig config) {
         if (!config.cleanup().compacts() || !canCompact || !replica.isLeaderReady() || !underway.isDone()) {
             return;
         }
         CompactionHistory history = tracker.compactionHistory();
-        if (!(replica.role() instanceof Role.Leader leader)
-                || lastIndexBelow(history.mark().upTo()) > compacted()) {
+        if (replica.role() instanceof Role.Leader leader) {
+            next(history, config).ifPresent(mark -> {
+                LOG.log(Level.INFO, "{0}: to be compacted up to offset {1}", replica.id(), mark.upTo());
+                underway = replica.propose(mark.toBatch(), leader.term()).committed();
+            });
+        }
+    }
+
+    private Optional<CompactionMark> next(CompactionHistory history, TopicConfig config) {
+        long marked = history.mark().upTo();
+        Duration producersKept = services.producerExpiration();
+        long now = services.clock().millis();
+        Optional<CompactionMark> usual = lastIndexBelow(marked) > compacted()
+                ? Optional.empty()
+                : CompactionPolicy.next(view(marked), history, config.compaction(), producersKept, now);
+        return usual.isEmpty() && tracker.budget().isShortOfRoomForAborted()
+                ? CompactionPolicy.urgent(view(marked), history, config.compaction(), producersKept, now)
+                : usual;
+    }
+
+    /**
+     * Lets this replica get rid of aborted transactions although nothing is written. It forgets those that are obsolete. When it is short of room
+     * for them and the mark lies in the active segment, the next entry seals that segment, be it only the next mark.
+     *
+     * @param usual how the log is kept otherwise
+     */
+    void shedAborted(Supplier<LogConfig> usual) {
+        CompactionMark mark = tracker.compactionMark();
+        if (mark.upTo() == 0 || !canCompact || !tracker.hasAbortedFrom(0)) {
             return;
         }
-        CompactionPolicy.next(
-                        view(history.mark().upTo()),
-                        history,
-                        config.compaction(),
-                        services.producerExpiration(),
-                        services.clock().millis())
-                .ifPresent(mark -> {
-                    LOG.log(Level.INFO, "{0}: to be compacted up to offset {1}", replica.id(), mark.upTo());
-                    underway = replica.propose(mark.toBatch(), leader.term()).committed();
-                });
+        tracker.forgetCompacted(compactedOffset(), mark);
+        PartitionLog log = replica.log();
+        LogSegment active = log.segments().getLast();
+        if (tracker.budget().isShortOfRoomForAborted() && active.baseOffset() < mark.upTo()) {
+            log.reconfigure(new LogConfig(active.sizeInBytes(), usual.get().segmentAge()));
+            tracker.afterNextAppend(() -> log.reconfigure(usual.get()));
+        }
     }
 
     private CompactionPolicy.View view(long marked) {
@@ -149,7 +176,9 @@ final class Compaction {
                 return false;
             }
             CompactionMark mark = tracker.compactionMark();
-            boolean more = cleaner.round(mark, to, tracker.transactions().toCompact(compactedOffset(), mark));
+            long compactedTo = compactedOffset();
+            tracker.forgetCompacted(compactedTo, mark);
+            boolean more = cleaner.round(mark, to, tracker.transactions().toCompact(compactedTo, mark));
             LOG.log(
                     Level.INFO,
                     "{0}: compacted to index {1} of {2}: {3} bytes were {4}",

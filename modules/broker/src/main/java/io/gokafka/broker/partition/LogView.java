@@ -32,6 +32,11 @@ interface LogView {
     /** The marker of an aborted transaction: of those at an offset or later, so many are passed over. {@code Long.MAX_VALUE} for none. */
     long abortMarkerFrom(long offset, int passedOver);
 
+    /** Below this offset, aborted transactions were forgotten because compaction had removed their records. It only grows; cheap. */
+    default long compactedAwayBelow() {
+        return 0;
+    }
+
     /** The aborted transactions that a reader of some batches below the last stable offset has to know, by their first offsets. */
     List<AbortedTransaction> aborted(Iterator<BatchHeader> batches);
 

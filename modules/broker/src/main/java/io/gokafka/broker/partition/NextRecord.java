@@ -73,6 +73,10 @@ final class NextRecord {
         if (!entry.hasRecords() || from <= entry.baseOffset()) {
             return entry.hasRecords();
         }
+        return Unfolding.reading(entry, () -> readAndSearch(entry, from));
+    }
+
+    private boolean readAndSearch(EntryPosition entry, long from) {
         for (RecordBatch batch : EntryVerifier.read(log, entry.index(), entry.index(), entry.sizeInBytes())
                 .batches()) {
             return hasRecord(batch, from);

@@ -135,6 +135,10 @@ final class OffsetSearch {
         if (!entry.hasRecords() || entry.maxTimestamp() < timestamp || entry.nextOffset() <= logStart.getAsLong()) {
             return Optional.empty();
         }
+        return Unfolding.reading(entry, () -> readAndSearch(entry, timestamp));
+    }
+
+    private Optional<ListOffsets.Result> readAndSearch(EntryPosition entry, long timestamp) {
         RecordBatch batch =
                 RecordBatch.at(EntryVerifier.read(replica.log(), entry.index(), entry.index(), entry.sizeInBytes())
                         .bytes());

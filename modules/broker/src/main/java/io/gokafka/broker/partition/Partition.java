@@ -22,6 +22,9 @@ import java.util.function.BooleanSupplier;
  * <p>Lifecycle: {@link #create}, {@link Replica#open}, {@link #close}. Threading: safe for use by several threads.
  */
 public final class Partition implements HostedPartition {
+    /** How long a silent producer is remembered while the broker is short of room for producers. Longer than clients retry by default. */
+    private static final Duration SHORT_PRODUCER_EXPIRATION = Duration.ofMinutes(15);
+
     private final TopicPartition name;
     private final Replica replica;
     private final StateTracker tracker;
@@ -60,11 +63,13 @@ public final class Partition implements HostedPartition {
     public static Partition create(
             TopicPartition name, LogId id, Storage storage, TopicConfig config, PartitionServices services) {
         ReplicaStore store = storage.open(id, config.effectiveLog());
+        TableBudget.Share budget = services.tables().share();
         try {
-            Observation observation = Observation.of(id, store, services);
+            Observation observation = Observation.of(id, store, services, budget);
             observation.replica.addListener(observation.tracker);
             return new Partition(name, observation, config, services, storage.canCompact());
         } catch (RuntimeException e) {
+            budget.close();
             store.close();
             throw e;
         }
@@ -72,13 +77,13 @@ public final class Partition implements HostedPartition {
 
     /** The log, its observer and what the observer does to the log need each other: this ties them. */
     private record Observation(Replica replica, StateTracker tracker, LogTrim trim) {
-        static Observation of(LogId id, ReplicaStore store, PartitionServices services) {
+        static Observation of(LogId id, ReplicaStore store, PartitionServices services, TableBudget.Share budget) {
             Observation[] made = new Observation[1];
             SnapshotSaver saver = new SnapshotSaver(
                     (index, image) -> made[0].replica.saveSnapshot(index, image),
                     () -> made[0].trim.run(),
                     services.background());
-            StateTracker tracker = new StateTracker(store.log(), store.snapshots(), services.clock(), saver);
+            StateTracker tracker = new StateTracker(store.log(), store.snapshots(), services.clock(), saver, budget);
             Replica replica = Replica.create(
                     id, SimpleReplicaStore.withLog(store, new ObservedLog(store.log(), tracker)), services.room());
             made[0] = new Observation(replica, tracker, new LogTrim(replica, tracker));
@@ -149,13 +154,21 @@ public final class Partition implements HostedPartition {
      * replica frees what was deleted and forgets producers that have been silent for long. May block.
      */
     public void maintain() {
-        tracker.forgetSilent(services.clock().millis(), services.producerExpiration());
+        tracker.forgetSilent(services.clock().millis(), producerExpiration());
         TopicConfig topic = config;
         if (topic.cleanup().deletes()) {
             deletion.enforce(topic.retention());
         }
         compaction.decide(topic);
+        compaction.shedAborted(() -> config.effectiveLog());
         trim.run();
+    }
+
+    private Duration producerExpiration() {
+        Duration usual = services.producerExpiration();
+        boolean isShort =
+                tracker.budget().isShortOfRoomForProducers() && usual.compareTo(SHORT_PRODUCER_EXPIRATION) > 0;
+        return isShort ? SHORT_PRODUCER_EXPIRATION : usual;
     }
 
     /** Bytes of this replica's log that were decided to be compacted, and can be now; 0 when there is nothing to do. */
@@ -181,6 +194,7 @@ public final class Partition implements HostedPartition {
         try {
             tracker.saveAtClose(replica.commitIndex());
         } finally {
+            tracker.budget().close();
             replica.close();
         }
     }

@@ -95,13 +95,14 @@ public final class PartitionReader {
         if (offset >= limit) {
             return LogSlice.EMPTY; // a replica may know a lower high watermark than another that the client read from
         }
+        long compactedAway = view.compactedAwayBelow();
         return undamaged(() -> {
             try {
                 long from = Math.min(nextRecord.from(offset, limit), limit - 1);
                 long to = isolation == Isolation.READ_COMMITTED
                         ? Math.min(limit, view.abortMarkerFrom(from, MOST_ABORTED_A_READ))
                         : limit;
-                return watched(read(from, checked.at(from, bounds.endOffset()), to, maxBytes));
+                return watched(read(from, checked.at(from, bounds.endOffset()), to, maxBytes), compactedAway);
             } catch (OffsetOutOfRangeException e) {
                 throw outOfRange(offset);
             }
@@ -118,7 +119,8 @@ public final class PartitionReader {
     /**
      * The aborted transactions that may have records among those that were read from an offset on. The records are not copied.
      *
-     * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the records were deleted meanwhile, and with them what was known of them
+     * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the records were deleted meanwhile, and with them what was known of them;
+     *     {@code NO_LEADER}, after which clients read again, when they were compacted meanwhile
      */
     public List<AbortedTransaction> aborted(long offset, LogSlice records) {
         if (records.size() == 0) {
@@ -128,6 +130,12 @@ public final class PartitionReader {
                 view.hasAbortedFrom(offset) ? undamaged(() -> view.aborted(new SliceHeaders(records))) : List.of();
         if (offset < logStartOffset()) {
             throw outOfRange(offset);
+        }
+        if (records instanceof WatchedSlice read
+                && view.compactedAwayBelow() > Math.max(offset, read.compactedAwayBelow())) {
+            // The records may be from before a compaction whose aborted transactions are forgotten by now.
+            throw new RequestException(
+                    ErrorCode.NO_LEADER, "the records were compacted while they were read; try again");
         }
         return aborted;
     }
@@ -181,8 +189,8 @@ public final class PartitionReader {
     }
 
     /** The bytes of a slice that was not checked are read as they are sent. */
-    private LogSlice watched(LogSlice slice) {
-        return slice.size() == 0 ? slice : new WatchedSlice(slice, this::stop);
+    private LogSlice watched(LogSlice slice, long compactedAway) {
+        return slice.size() == 0 ? slice : new WatchedSlice(slice, this::stop, compactedAway);
     }
 
     /** A replica whose log is found to be damaged stops, so that it can be repaired and clients look for another. */

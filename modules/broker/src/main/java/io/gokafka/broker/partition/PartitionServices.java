@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  * @param background runs what is not done at once
  * @param room whether the disk has space
  * @param transactions asks the coordinators of transactions
+ * @param tables bounds the tables of all partitions together
  */
 public record PartitionServices(
         InstantSource clock,
@@ -23,7 +24,19 @@ public record PartitionServices(
         Duration producerExpiration,
         Background background,
         Room room,
-        TransactionCheck transactions) {
+        TransactionCheck transactions,
+        TableBudget tables) {
+    /** Without a bound for the tables of all partitions together. */
+    public PartitionServices(
+            InstantSource clock,
+            Supplier<Set<BrokerId>> reachable,
+            Duration producerExpiration,
+            Background background,
+            Room room,
+            TransactionCheck transactions) {
+        this(clock, reachable, producerExpiration, background, room, transactions, TableBudget.unbounded());
+    }
+
     /** Without transactions. */
     public PartitionServices(
             InstantSource clock,

@@ -73,7 +73,8 @@ final class PartitionState {
     /** The state as bytes. */
     byte[] image() {
         boolean transactional = !transactions.isEmpty() || producers.hasTransactional();
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(64 * (1 + producers.size()));
+        ByteArrayOutputStream bytes =
+                new ByteArrayOutputStream(2048 + 160 * producers.size() + 32 * transactions.abortedCount());
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeByte(transactional ? VERSION : THIRD_VERSION);
             out.writeLong(logStart);

@@ -215,6 +215,11 @@ public final class PartitionWriter {
 
     private Proposal proposeNext(Submission submission) {
         RecordBatch batch = submission.batch();
+        if (!tracker.hasRoomFor(batch.producerId())) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED,
+                    name + " takes no new producer: " + tracker.budget().whyNoProducer());
+        }
         if (batch.isTransactional()) {
             if (!transactions.isOpen(batch, tracker.transactions())) {
                 return ask(submission);
@@ -238,11 +243,10 @@ public final class PartitionWriter {
     }
 
     private Proposal ask(Submission submission) {
-        if (tracker.transactions().isFull()) {
+        if (!tracker.budget().hasRoomForTransaction()) {
             throw new RequestException(
                     ErrorCode.OVERLOADED,
-                    name + " has the records of " + TransactionTable.MOST_ABORTED
-                            + " aborted transactions, and takes no other until some are deleted");
+                    name + " takes no new transaction: " + tracker.budget().whyNoTransaction());
         }
         TransactionGate.Question question = transactions.ask(submission.batch());
         Proposal outcome = question.add(submission);

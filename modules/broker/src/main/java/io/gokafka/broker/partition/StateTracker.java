@@ -50,22 +50,37 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     private final SnapshotStore snapshots;
     private final InstantSource clock;
     private final SnapshotSaver saver;
+    private final TableBudget.Share budget;
+    private volatile long compactedAwayBelow;
     private long seenIndex;
     private long commitIndex;
     private long bytesSinceImage;
     private boolean saveWanted;
     private @Nullable Image image;
+    private @Nullable Runnable afterNextAppend;
     private boolean stale;
 
     /** The last stable offset stays as it was until all of the log is read again: it must not be too high meanwhile. */
     private boolean rebuilding;
 
+    /** Makes one whose tables count in no broker's budget. */
+    StateTracker(PartitionLog log, SnapshotStore snapshots, InstantSource clock, SnapshotSaver saver) {
+        this(log, snapshots, clock, saver, TableBudget.unbounded().share());
+    }
+
     /**
      * Makes one, up to date with the log.
      *
      * @param saver stores images
+     * @param budget is told the sizes of the tables
      */
-    StateTracker(PartitionLog log, SnapshotStore snapshots, InstantSource clock, SnapshotSaver saver) {
+    StateTracker(
+            PartitionLog log,
+            SnapshotStore snapshots,
+            InstantSource clock,
+            SnapshotSaver saver,
+            TableBudget.Share budget) {
+        this.budget = budget;
         this.log = log;
         this.snapshots = snapshots;
         this.clock = clock;
@@ -125,6 +140,42 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
                 .toList();
     }
 
+    @Override
+    public long compactedAwayBelow() {
+        return compactedAwayBelow;
+    }
+
+    /**
+     * Forgets the aborted transactions that compaction has made obsolete.
+     *
+     * @param compactedTo the offset up to which this replica has compacted its log
+     */
+    synchronized void forgetCompacted(long compactedTo, CompactionMark mark) {
+        long offset = TransactionTable.obsoleteBelow(compactedTo, mark);
+        TransactionTable table = transactions();
+        if (table.abortMarkerFrom(0, 0) < offset) {
+            compactedAwayBelow = Math.max(compactedAwayBelow, offset); // first: a reader looks at it after the table
+            table.startsAt(offset);
+            countTables();
+        }
+    }
+
+    /** What the tables may still take. */
+    TableBudget.Share budget() {
+        return budget;
+    }
+
+    /** Whether a producer's batch may be appended: the producer is known, has no id, or the broker has room for one more. Cheap. */
+    boolean hasRoomFor(long producerId) {
+        return budget.hasRoomForProducer()
+                || producerId == RecordBatch.NO_PRODUCER_ID
+                || producers().get(producerId).isPresent();
+    }
+
+    private void countTables() {
+        budget.set(state.transactions().abortedCount(), state.producers().size());
+    }
+
     /** Up to where the log is to be compacted. */
     CompactionMark compactionMark() {
         return compaction.get();
@@ -168,9 +219,20 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
             }
             note(index, batch);
         }
+        countTables();
+        Runnable once = afterNextAppend;
+        if (once != null) {
+            afterNextAppend = null;
+            once.run();
+        }
         if (saveWanted || (bytesSinceImage >= SAVE_AFTER_BYTES && image == null)) {
             takeImage(after.lastIndex());
         }
+    }
+
+    /** Has something done once, on the thread that appends. It must not block. */
+    synchronized void afterNextAppend(Runnable action) {
+        afterNextAppend = action;
     }
 
     @Override
@@ -218,8 +280,9 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     }
 
     /** Forgets producers that have been silent for long. */
-    void forgetSilent(long now, Duration silence) {
+    synchronized void forgetSilent(long now, Duration silence) {
         producers().forgetSilentSince(now - silence.toMillis());
+        countTables();
     }
 
     /** Saves the state soon, for the snapshot is too old for what the log may drop; with the next append when one is underway. */
@@ -300,6 +363,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     private void logStartCommitted(long index) {
         logStart.committed(index);
         state.transactions().startsAt(logStart.get());
+        countTables();
     }
 
     private void restored(PartitionState from) {

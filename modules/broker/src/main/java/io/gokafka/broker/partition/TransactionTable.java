@@ -5,7 +5,6 @@ import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.broker.compaction.AbortedTransactions;
-import io.gokafka.broker.compaction.AbortedTransactions.Span;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The transactions of a partition: which are open, and which were aborted and still have records here. A function of the log: no open transaction
@@ -120,15 +120,19 @@ final class TransactionTable {
     /** The aborted transactions that may have records from one offset up to another, in the order in which they ended. */
     synchronized List<Aborted> aborted(long from, long to) {
         List<Aborted> found = new ArrayList<>();
+        forEachAborted(from, to, found::add);
+        return found;
+    }
+
+    private void forEachAborted(long from, long to, Consumer<Aborted> found) {
         for (Aborted each : aborted.from(aborted.firstEndingFrom(from))) {
             if (each.firstOffset() < to) {
-                found.add(each);
+                found.accept(each);
             }
             if (each.stableOffset() >= to) {
                 break;
             }
         }
-        return found;
     }
 
     /**
@@ -166,10 +170,18 @@ final class TransactionTable {
      * @param compactedTo the offset up to which this replica has compacted its log
      */
     synchronized AbortedTransactions toCompact(long compactedTo, CompactionMark mark) {
-        startsAt(Math.min(compactedTo, Math.min(mark.tombstonesBelow(), mark.producersFrom())));
-        return new AbortedTransactions(aborted(compactedTo, mark.upTo()).stream()
-                .map(each -> new Span(each.producerId(), each.firstOffset(), each.markerOffset()))
-                .toList());
+        startsAt(obsoleteBelow(compactedTo, mark));
+        AbortedTransactions.Builder spans = new AbortedTransactions.Builder();
+        forEachAborted(
+                compactedTo,
+                mark.upTo(),
+                each -> spans.add(each.producerId(), each.firstOffset(), each.markerOffset()));
+        return spans.build();
+    }
+
+    /** The offset below which no aborted transaction is needed any more: its records are gone here, and its marker may go everywhere. */
+    static long obsoleteBelow(long compactedTo, CompactionMark mark) {
+        return Math.min(compactedTo, Math.min(mark.tombstonesBelow(), mark.producersFrom()));
     }
 
     /**
@@ -207,9 +219,8 @@ final class TransactionTable {
         open.putAll(all);
     }
 
-    /** Whether there is no room for one more that may be aborted. */
-    synchronized boolean isFull() {
-        return aborted.size() >= MOST_ABORTED;
+    synchronized int abortedCount() {
+        return aborted.size();
     }
 
     synchronized boolean isEmpty() {

@@ -4,12 +4,14 @@ import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.broker.compaction.KeyedRecords;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** Looks into batches, of those that unfold to much into one at a time: memory is the process's, and clients choose what they compress. */
+/** Reads and decompresses batches. Large ones are handled one at a time, to bound the memory. */
 final class Unfolding {
     /** The most bytes that a batch may unfold to: twice the largest batch that there can be. */
     private static final int MAX_BYTES = KeyedRecords.MAX_UNFOLDED;
@@ -20,6 +22,23 @@ final class Unfolding {
     private static final ReentrantLock LOCK = new ReentrantLock();
 
     private Unfolding() {}
+
+    /**
+     * Runs what reads a whole entry into memory. Large entries are read one at a time, as any number of clients may ask at once.
+     *
+     * @param look must not return the bytes
+     */
+    static <T> T reading(EntryPosition entry, Supplier<T> look) {
+        if (entry.sizeInBytes() <= SMALL_BYTES) {
+            return look.get();
+        }
+        LOCK.lock();
+        try {
+            return look.get();
+        } finally {
+            LOCK.unlock();
+        }
+    }
 
     /**
      * What is found in a batch's records.

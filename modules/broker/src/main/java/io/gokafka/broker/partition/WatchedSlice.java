@@ -13,8 +13,10 @@ import java.util.function.Function;
  *
  * @param slice the bytes
  * @param onDamage told of it; returns what a client is told that nothing was sent to yet
+ * @param compactedAwayBelow {@link LogView#compactedAwayBelow} before the bytes were read
  */
-record WatchedSlice(LogSlice slice, Function<CorruptLogException, RequestException> onDamage) implements LogSlice {
+record WatchedSlice(LogSlice slice, Function<CorruptLogException, RequestException> onDamage, long compactedAwayBelow)
+        implements LogSlice {
     @Override
     public int size() {
         return slice.size();

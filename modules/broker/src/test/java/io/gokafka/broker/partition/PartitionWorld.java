@@ -70,9 +70,18 @@ final class PartitionWorld implements AutoCloseable {
         this(true, new MemoryDisk()::open, transactions);
     }
 
+    /** The same on a broker whose tables are bounded. */
+    PartitionWorld(TransactionCheck transactions, TableBudget tables) {
+        this(true, new MemoryDisk()::open, transactions, tables);
+    }
+
     private PartitionWorld(boolean leads, Supplier<Storage> disk, TransactionCheck transactions) {
+        this(leads, disk, transactions, TableBudget.unbounded());
+    }
+
+    private PartitionWorld(boolean leads, Supplier<Storage> disk, TransactionCheck transactions, TableBudget tables) {
         this.services = new PartitionServices(
-                () -> now, () -> reachable, FORGOTTEN_AFTER, Background.threads(), room, transactions);
+                () -> now, () -> reachable, FORGOTTEN_AFTER, Background.threads(), room, transactions, tables);
         this.disk = disk;
         this.leads = leads;
         this.storage = disk.get();
