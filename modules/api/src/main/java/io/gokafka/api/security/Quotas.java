@@ -1,6 +1,7 @@
 package io.gokafka.api.security;
 
 import io.gokafka.api.request.RequestContext;
+import java.util.OptionalDouble;
 
 /**
  * Counts what clients use. The transport holds a client back for the time that it is told.
@@ -18,4 +19,9 @@ public interface Quotas {
      * @return milliseconds until the client is within its quota again; 0 when it is
      */
     int use(RequestContext client, QuotaType type, long amount);
+
+    /** The client's quota in bytes, or requests, a second; empty when it has none, and by default. */
+    default OptionalDouble rate(RequestContext client, QuotaType type) {
+        return OptionalDouble.empty();
+    }
 }

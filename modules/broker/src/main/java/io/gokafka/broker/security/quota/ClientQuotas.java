@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -52,6 +53,12 @@ public final class ClientQuotas implements Quotas {
     public int use(RequestContext client, QuotaType type, long amount) {
         Bucket bucket = bucketOf(client, type);
         return bucket == null ? 0 : take(bucket, amount);
+    }
+
+    @Override
+    public OptionalDouble rate(RequestContext client, QuotaType type) {
+        Bucket bucket = bucketOf(client, type);
+        return bucket == null ? OptionalDouble.empty() : OptionalDouble.of(bucket.rate());
     }
 
     /** The fetch with no more bytes than the client may have in a second: after a large answer it would wait for minutes. */

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,13 @@ class QuotasTest {
         assertEquals(
                 List.of(1000, 9000, 9000),
                 List.of(use("ann", "a", 1000), use("ann", "b", 1000), use("bob", "a", 1000)));
+    }
+
+    @Test
+    void theRateIsThatOfTheClientsQuota() {
+        limit(Optional.empty(), Optional.of("a"), 500);
+        assertEquals(OptionalDouble.of(500), quotas.rate(new RequestContext("a", ""), QuotaType.PRODUCER_BYTE_RATE));
+        assertEquals(OptionalDouble.empty(), quotas.rate(new RequestContext("b", ""), QuotaType.PRODUCER_BYTE_RATE));
     }
 
     @Test

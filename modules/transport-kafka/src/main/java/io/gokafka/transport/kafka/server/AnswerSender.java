@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * Puts encoded answers on a connection: several small ones with one system call, slices straight from where they are.
  *
- * <p>For one thread. The channel blocks.
+ * <p>For one thread at a time. The channel blocks.
  */
 final class AnswerSender {
     /** Answers that are held back until more are ready take no more memory than this. */
@@ -27,6 +27,7 @@ final class AnswerSender {
     private final Progress progress;
     private final List<ByteBuffer> held = new ArrayList<>();
     private int heldBytes;
+    private int zerosAhead;
 
     AnswerSender(GatheringByteChannel channel, Progress progress) {
         this.channel = channel;
@@ -35,7 +36,11 @@ final class AnswerSender {
 
     /** Sends an answer, or holds it back until {@link #flush}; what it has in slices is sent when this returns. */
     void send(EncodedAnswer answer) throws IOException {
-        int from = 0;
+        if (zerosAhead > 0 && answer.bytes().getShort(0) != 0) {
+            throw new IOException("an answer is longer than the beginning of its size has said");
+        }
+        int from = zerosAhead;
+        zerosAhead = 0;
         for (EncodedAnswer.Insert insert : answer.inserts()) {
             hold(answer.bytes().slice(from, insert.position() - from));
             flush();
@@ -46,6 +51,13 @@ final class AnswerSender {
         if (heldBytes >= ENOUGH) {
             flush();
         }
+    }
+
+    /** Sends the next byte of the size of the next answer, which must be shorter than 64 KiB; at most twice for an answer. */
+    void sendZeroAhead() throws IOException {
+        hold(ByteBuffer.allocate(1));
+        flush();
+        zerosAhead++;
     }
 
     private void hold(ByteBuffer bytes) {

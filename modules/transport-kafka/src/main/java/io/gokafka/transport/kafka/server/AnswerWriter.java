@@ -60,6 +60,11 @@ final class AnswerWriter {
         }
     }
 
+    /** See {@link AnswerSender#sendZeroAhead}. Only for who is alone in the lane: all earlier answers are sent then. */
+    void sendZeroAhead() throws IOException {
+        sender.sendZeroAhead();
+    }
+
     /** There are no more. */
     void end() {
         queue.add(Optional.empty());

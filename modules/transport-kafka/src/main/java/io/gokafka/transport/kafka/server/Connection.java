@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ final class Connection {
     private final FrameReader frames;
     private final Lane lane = new Lane(PIPELINE);
     private final AnswerWriter answers;
+    private final ThrottledProduce throttledProduce;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread reader;
     private final Thread writer;
@@ -66,6 +68,7 @@ final class Connection {
         progress = new Progress(limits.nanos());
         frames = new FrameReader(link.in(), limits.frames(), limits.memory(), progress, this::cutOffSlow);
         answers = new AnswerWriter(link.out(), lane, progress, remote);
+        throttledProduce = new ThrottledProduce(throttle, answers);
         reader = Thread.ofVirtual().name("kafka-reader " + remote).unstarted(this::read);
         writer = Thread.ofVirtual().name("kafka-writer " + remote).unstarted(this::write);
     }
@@ -110,7 +113,11 @@ final class Connection {
 
     /** On its own, so that a large request does not stay in memory for a variable while the next is awaited. */
     private boolean takeNext(Login login) throws IOException, InterruptedException {
-        throttle.await();
+        if (login.session().isPresent()
+                && throttle.needsSmallBuffer(login.session().get())) {
+            link.limitReceiveBuffer();
+        }
+        throttle.awaitAllBut(ThrottledProduce.ROUND_TRIP);
         Frame frame = login.session().isPresent() ? frames.next() : frames.nextBeforeLogin();
         return frame != null && take(frame, login);
     }
@@ -136,15 +143,19 @@ final class Connection {
         boolean handedOver = false;
         boolean entered = false;
         try {
-            lane.enter(frame.api().isPipelined());
+            boolean isThrottledProduce = throttle.lasts(ThrottledProduce.SHORTEST_WAIT)
+                    && frame.api().key() == ApiKeys.PRODUCE;
+            lane.enter(frame.api().isPipelined() && !isThrottledProduce);
             entered = true;
-            throttle.await(); // the answer before it may have been a large one
+            // The answer before it may have been a large one.
+            throttle.awaitAllBut(isThrottledProduce ? ThrottledProduce.ROUND_TRIP : Duration.ZERO);
             Optional<String> objection = login.objection(frame.api().key());
             if (objection.isPresent()) {
                 link.refused(objection.get());
                 return false;
             }
-            PendingAnswer pending = dispatcher.dispatch(frame, remote, login);
+            PendingAnswer pending =
+                    dispatcher.dispatch(frame, remote, login, isThrottledProduce ? throttledProduce : null);
             if (frame.api().givesMemoryBack() || isIdle(frame)) {
                 frame.memory().close();
             }

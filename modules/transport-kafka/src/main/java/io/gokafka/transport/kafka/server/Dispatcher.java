@@ -10,6 +10,7 @@ import io.gokafka.transport.kafka.api.Login;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -45,10 +46,17 @@ final class Dispatcher {
      * @throws BadRequestException when it is not of the protocol, or of a version that is not served
      */
     PendingAnswer dispatch(Frame frame, String remote, Login login) throws InterruptedException {
-        return dispatch(frame.api(), frame, remote, login);
+        return dispatch(frame, remote, login, null);
     }
 
-    private <Q extends ApiMessage> PendingAnswer dispatch(Api<Q> api, Frame frame, String remote, Login login)
+    /** The same; a Produce request first waits in {@code throttled}, if that is given. */
+    PendingAnswer dispatch(Frame frame, String remote, Login login, @Nullable ThrottledProduce throttled)
+            throws InterruptedException {
+        return dispatch(frame.api(), frame, remote, login, throttled);
+    }
+
+    private <Q extends ApiMessage> PendingAnswer dispatch(
+            Api<Q> api, Frame frame, String remote, Login login, @Nullable ThrottledProduce throttled)
             throws InterruptedException {
         ByteBuffer bytes = frame.bytes();
         short version = bytes.getShort(Short.BYTES);
@@ -57,6 +65,9 @@ final class Dispatcher {
             return unsupported(api, header, frame);
         }
         Q body = body(api, version, bytes);
+        if (throttled != null && body instanceof ProduceRequestData produce) {
+            throttled.await(produce);
+        }
         AtomicBoolean isLast = new AtomicBoolean();
         RequestContext client = new RequestContext(
                 text(header.clientId()),

@@ -5,6 +5,7 @@ import io.gokafka.api.tls.TlsChannel;
 import io.gokafka.transport.kafka.api.Login;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.GatheringByteChannel;
 import java.nio.channels.ReadableByteChannel;
@@ -22,6 +23,8 @@ final class Link {
 
     /** For the handshake and the login together, with the pauses after wrong passwords. */
     private static final Duration LOGIN_TIME = Duration.ofSeconds(20);
+
+    private static final int SMALL_BUFFER = 100 << 10;
 
     private final SocketChannel socket;
     private final String remote;
@@ -96,6 +99,11 @@ final class Link {
                                         .map(session -> "user '" + session.user() + "': ")
                                         .orElse("")
                                 + why);
+    }
+
+    /** From now on the system buffers as little of the client's requests as for a Kafka broker by default. */
+    void limitReceiveBuffer() throws IOException {
+        socket.setOption(StandardSocketOptions.SO_RCVBUF, SMALL_BUFFER);
     }
 
     /** Sends TLS's notice of the end, without which some clients report an error. May block. */

@@ -1,0 +1,127 @@
+package io.gokafka.transport.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.AddressLimit;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.security.Quotas;
+import io.gokafka.api.security.Rights;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.api.transport.Transport;
+import io.gokafka.tck.transport.ScriptedBroker;
+import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.server.KafkaApis;
+import io.gokafka.transport.kafka.server.KafkaTransport;
+import io.gokafka.transport.kafka.server.ServerSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Produce requests that wait in the socket of a client over its quota. */
+@Timeout(60)
+class ProduceQuotaTest {
+    private static final short VERSION = 7;
+    private static final int WAIT_MILLIS = 400;
+
+    private final AtomicInteger produced = new AtomicInteger();
+    private final CompletableFuture<Void> connectionEnded = new CompletableFuture<>();
+    private final Transport transport = start();
+
+    private record Counting(AtomicInteger produced) implements Api<ProduceRequestData> {
+        @Override
+        public ApiKeys key() {
+            return ApiKeys.PRODUCE;
+        }
+
+        @Override
+        public short oldest() {
+            return VERSION;
+        }
+
+        @Override
+        public short newest() {
+            return VERSION;
+        }
+
+        @Override
+        public boolean isPipelined() {
+            return true;
+        }
+
+        @Override
+        public boolean isAnswered(ProduceRequestData request) {
+            return request.acks() != 0;
+        }
+
+        @Override
+        public CompletableFuture<ProduceResponseData> answer(ProduceRequestData request, Call call) {
+            produced.incrementAndGet();
+            return CompletableFuture.completedFuture(new ProduceResponseData());
+        }
+    }
+
+    private Transport start() {
+        Quotas quotas = (_, type, _) -> type == QuotaType.PRODUCER_BYTE_RATE ? WAIT_MILLIS : 0;
+        AddressLimit connections = _ -> Optional.of(() -> connectionEnded.complete(null));
+        return KafkaTransport.start(
+                ServerSettings.of(new Settings(Map.of("kafka-addr", "127.0.0.1:0"))),
+                KafkaApis.of(List.of(new Counting(produced))),
+                1 << 20,
+                new ScriptedBroker(),
+                new Security(SecurityMode.OFF, Optional.empty(), Optional.empty(), Rights.ALL, quotas, connections));
+    }
+
+    @AfterEach
+    void close() {
+        transport.close();
+    }
+
+    @Test
+    void aClientThatWaitsGetsEveryAnswerWhole() {
+        try (RawClient client = sending(3, -1)) {
+            for (int i = 0; i < 3; i++) {
+                assertEquals(WAIT_MILLIS, receive(client, i).throttleTimeMs());
+            }
+        }
+        assertEquals(3, produced.get());
+    }
+
+    @Test
+    void theRequestsOfAClientThatHasGoneAreDropped() {
+        try (RawClient client = sending(3, -1)) {
+            var _ = receive(client, 0);
+        }
+        connectionEnded.join();
+        assertEquals(1, produced.get());
+    }
+
+    @Test
+    void requestsWithoutAnAnswerOutliveTheirClient() {
+        sending(3, 0).close();
+        connectionEnded.join();
+        assertEquals(3, produced.get());
+    }
+
+    private RawClient sending(int requests, int acks) {
+        RawClient client = new RawClient(transport.boundAddress());
+        for (int i = 0; i < requests; i++) {
+            client.send(RawClient.frame(VERSION, i, new ProduceRequestData().setAcks((short) acks)));
+        }
+        return client;
+    }
+
+    private static ProduceResponseData receive(RawClient client, int correlation) {
+        return client.receive(correlation, ApiKeys.PRODUCE, VERSION, new ProduceResponseData());
+    }
+}
