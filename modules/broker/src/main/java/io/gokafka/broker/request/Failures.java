@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 
 /** Turns what went wrong inside into what a client is told. */
 final class Failures {
@@ -33,11 +34,9 @@ final class Failures {
             case RequestException e -> e;
             case CompletionException e when e.getCause() != null -> toRequestException(e.getCause());
             case ExecutionException e when e.getCause() != null -> toRequestException(e.getCause());
-            case ConsensusException.NotLeader e -> notLeader(e.leader());
-            case ConsensusException.Indeterminate e -> simple(ErrorCode.INDETERMINATE, e);
-            case ConsensusException.Overloaded e -> simple(ErrorCode.OVERLOADED, e);
-            case ConsensusException.ReplicaFailed e -> simple(ErrorCode.STORAGE_ERROR, e);
-            case ConsensusException.Refused e -> simple(ErrorCode.INVALID_REQUEST, e);
+            case ConsensusException e -> ofConsensus(e);
+            case TimeoutException e ->
+                new RequestException(ErrorCode.TIMEOUT, "the request was not carried out in time; try again");
             case StorageException e when e.getCause() instanceof ClosedByInterruptException -> stopped();
             case StorageException e -> {
                 LOG.log(Level.ERROR, "storage failed during a request", e);
@@ -51,6 +50,18 @@ final class Failures {
                 LOG.log(Level.ERROR, "a request failed because of a defect", fault);
                 yield new RequestException(ErrorCode.INTERNAL, "the broker failed; its log says why: " + fault);
             }
+        };
+    }
+
+    /** Without a default, so that no kind of failure is taken for a defect, which clients do not retry. */
+    private RequestException ofConsensus(ConsensusException fault) {
+        return switch (fault) {
+            case ConsensusException.NotLeader e -> notLeader(e.leader());
+            case ConsensusException.Indeterminate e -> simple(ErrorCode.INDETERMINATE, e);
+            case ConsensusException.Overloaded e -> simple(ErrorCode.OVERLOADED, e);
+            case ConsensusException.ReplicaFailed e -> simple(ErrorCode.STORAGE_ERROR, e);
+            case ConsensusException.Diverged e -> simple(ErrorCode.STORAGE_ERROR, e);
+            case ConsensusException.Refused e -> simple(ErrorCode.INVALID_REQUEST, e);
         };
     }
 

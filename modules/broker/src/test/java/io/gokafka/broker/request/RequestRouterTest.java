@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -256,6 +257,13 @@ final class RequestRouterTest {
                 new RequestException(ErrorCode.TIMEOUT, "x"), ErrorCode.TIMEOUT,
                 new IllegalStateException("defect"), ErrorCode.INTERNAL);
         Failures failures = failures();
+        assertEquals(
+                ErrorCode.TIMEOUT,
+                failures.toRequestException(new TimeoutException()).code());
+        assertEquals(
+                ErrorCode.STORAGE_ERROR,
+                failures.toRequestException(new ConsensusException.Diverged("x"))
+                        .code());
         expected.forEach((fault, code) -> {
             assertEquals(code, failures.toRequestException(fault).code());
             Throwable wrapped = new CompletionException(new ExecutionException(fault));

@@ -154,8 +154,8 @@ public final class KafkaErrors {
     /** The error of a code in descriptions of topics: a retriable one makes clients ask again. */
     public static Errors metadata(ErrorCode code) {
         return switch (code) {
-            case NOT_LEADER, NO_LEADER, OVERLOADED, UNAVAILABLE, TIMEOUT, INDETERMINATE -> Errors.LEADER_NOT_AVAILABLE;
-            default -> of(code);
+            case UNKNOWN_TOPIC, UNKNOWN_TOPIC_ID -> of(code);
+            default -> code.isRetriable() ? Errors.LEADER_NOT_AVAILABLE : of(code);
         };
     }
 }

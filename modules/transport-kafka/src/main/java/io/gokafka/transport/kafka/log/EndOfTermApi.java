@@ -63,7 +63,7 @@ final class EndOfTermApi implements Api<OffsetForLeaderEpochRequestData> {
         return requests.submit(asked, call.context()).handle((result, fault) -> {
             if (fault != null) {
                 return end.setErrorCode(
-                        LogErrors.ofRead(KafkaErrors.failure(fault).code()).code());
+                        LogErrors.ofSearch(KafkaErrors.failure(fault).code()).code());
             }
             return end.setLeaderEpoch(Math.toIntExact(result.term())).setEndOffset(result.endOffset());
         });

@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.log;
 
+import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.Requests;
@@ -79,11 +80,13 @@ final class FetchCall {
 
     private void resolve(FetchWanted wanted) {
         FetchKey key = wanted.key();
+        boolean knowsTopics = requests.isOpen(); // not while the broker starts
         Optional<String> name = byIds()
                 ? topics.find(Uuids.of(key.topicId())).map(TopicDirectory.Topic::name)
                 : Optional.of(key.topic());
         if (name.isEmpty()) {
-            refused.put(wanted, FetchAnswer.refused(wanted, Errors.UNKNOWN_TOPIC_ID));
+            Errors error = knowsTopics ? Errors.UNKNOWN_TOPIC_ID : Errors.NOT_LEADER_OR_FOLLOWER;
+            refused.put(wanted, FetchAnswer.refused(wanted, error));
         } else if (wanted.offset() < 0) {
             refused.put(wanted, FetchAnswer.refused(wanted, Errors.OFFSET_OUT_OF_RANGE));
         } else {
@@ -119,9 +122,8 @@ final class FetchCall {
             return;
         }
         if (result == null) {
-            Errors error =
-                    LogErrors.ofRead(KafkaErrors.failure(fault == null ? new IllegalStateException("no result") : fault)
-                            .code());
+            Failure failure = KafkaErrors.failure(fault == null ? new IllegalStateException("no result") : fault);
+            Errors error = LogErrors.ofFetch(failure.code(), call.version());
             named.sequencedKeySet().forEach(wanted -> refused.put(wanted, FetchAnswer.refused(wanted, error)));
             finish(List.of());
             return;
@@ -162,7 +164,7 @@ final class FetchCall {
         if (result.failure().isPresent()) {
             result.records().close();
             return FetchAnswer.refused(
-                    wanted, LogErrors.ofRead(result.failure().get().code()));
+                    wanted, LogErrors.ofFetch(result.failure().get().code(), call.version()));
         }
         if (byIds() && isAnother(Uuids.of(wanted.key().topicId()), name)) {
             result.records().close();

@@ -107,7 +107,7 @@ final class ListOffsetsApi implements Api<ListOffsetsRequestData> {
         return requests.submit(asked, call.context()).handle((result, fault) -> {
             if (fault != null) {
                 return found.setErrorCode(
-                        LogErrors.ofRead(KafkaErrors.failure(fault).code()).code());
+                        LogErrors.ofSearch(KafkaErrors.failure(fault).code()).code());
             }
             return fill(found, question, result, call.version());
         });

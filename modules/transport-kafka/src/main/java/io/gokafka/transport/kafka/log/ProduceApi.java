@@ -67,6 +67,7 @@ final class ProduceApi implements Api<ProduceRequestData> {
     public CompletableFuture<ProduceResponseData> answer(ProduceRequestData request, Call call) {
         ProduceResponseData result = new ProduceResponseData();
         List<ProduceOutcome> outcomes = new ArrayList<>();
+        boolean knowsTopics = requests.isOpen();
         for (TopicProduceData topic : request.topicData()) {
             Optional<TopicDirectory.Topic> known = find(topic, call);
             String name = known.map(TopicDirectory.Topic::name).orElse("");
@@ -74,12 +75,19 @@ final class ProduceApi implements Api<ProduceRequestData> {
                     new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
             result.responses().mustAdd(response);
             for (PartitionProduceData partition : topic.partitionData()) {
-                CompletableFuture<Produce.Result> appended = append(request, topic, known, partition, call);
+                CompletableFuture<Produce.Result> appended =
+                        knowsTopics ? append(request, topic, known, partition, call) : notOpen();
                 outcomes.add(new ProduceOutcome(response, name, partition.index(), appended));
             }
         }
         CompletableFuture<ProduceResponseData> answer = ProduceAnswer.of(result, outcomes, call, requests);
         return isAnswered(request) ? answer : answer.thenApply(ProduceApi::endIfFailed);
+    }
+
+    /** A broker that is starting knows no topics yet, and franz-go fails a batch whose topic is unknown several times. */
+    private static CompletableFuture<Produce.Result> notOpen() {
+        return CompletableFuture.failedFuture(new RefusedBatchException(
+                Errors.NOT_LEADER_OR_FOLLOWER, "the broker is starting or stopping; try again, or ask another one"));
     }
 
     private Optional<TopicDirectory.Topic> find(TopicProduceData topic, Call call) {
