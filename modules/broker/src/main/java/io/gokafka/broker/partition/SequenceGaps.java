@@ -77,6 +77,9 @@ final class SequenceGaps {
                 .filter(producer -> !producer.recent().isEmpty())
                 .map(producer -> producer.recent().getLast());
         List<TermStart> terms = replica.log().terms();
+        if (isKnownByAMarkerOnly(batch) && !wasLedAloneFrom(0, terms)) {
+            return ofUnknownProducer(submission, term);
+        }
         boolean ledSinceLastBatch = last.isPresent() && isInTerm(last.get(), terms, term);
         if (ledSinceLastBatch && refusals.history(batch).isEmpty()) {
             // Every later batch of the producer came to this leader, and this leader refused none.
@@ -86,7 +89,7 @@ final class SequenceGaps {
         boolean mayBeLost = !batch.isTransactional()
                 && RefusedBatches.isBefore(expected, batch.baseSequence())
                 && last.isPresent()
-                && wasLedAloneAfter(last.get(), terms);
+                && wasLedAloneFrom(last.get().nextOffset(), terms);
         Optional<Proposal> refusal = refusal(submission, expected, term, mayBeLost);
         if (refusal.isEmpty()) {
             LOG.log(
@@ -96,16 +99,24 @@ final class SequenceGaps {
         return refusal;
     }
 
+    /** A marker makes a forgotten producer known again, without the producer's sequence numbers. */
+    private boolean isKnownByAMarkerOnly(RecordBatch batch) {
+        return tracker.producers()
+                .get(batch.producerId())
+                .filter(producer -> producer.recent().isEmpty() && producer.epoch() == batch.producerEpoch())
+                .isPresent();
+    }
+
     private static boolean isInTerm(ProducerEntry.Appended batch, List<TermStart> terms, long term) {
         return !terms.isEmpty()
                 && terms.getLast().term() == term
                 && terms.getLast().offset() <= batch.baseOffset();
     }
 
-    private static boolean wasLedAloneAfter(ProducerEntry.Appended batch, List<TermStart> terms) {
+    private static boolean wasLedAloneFrom(long offset, List<TermStart> terms) {
         for (int i = 1; i < terms.size(); i++) {
             TermStart start = terms.get(i);
-            if (start.offset() >= batch.nextOffset()
+            if (start.offset() >= offset
                     && ReplicaGroup.wasLedAloneBetween(terms.get(i - 1).term(), start.term())) {
                 return true;
             }

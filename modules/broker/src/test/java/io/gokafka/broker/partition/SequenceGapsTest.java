@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
+import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Produce;
@@ -148,6 +149,17 @@ final class SequenceGapsTest {
         }
         retryUntilDecided(by(7, 1, "b"));
         assertEquals(1 + ProducerTable.MAX_PRODUCERS, world.produced(by(7, 1, "b")));
+    }
+
+    /** In Kafka's first transaction protocol, sequence numbers go on from one transaction to the next. */
+    @Test
+    void aForgottenProducerGoesOnAfterAMarkerHasMadeItKnownAgain() {
+        world.partition().replica().begun();
+        Await.result(world.partition().endTransaction(new TransactionMarker(7, (short) 0, true, 1, 1)));
+        for (int i = 1; i < SequenceGaps.ATTEMPTS; i++) {
+            assertEquals(ErrorCode.OVERLOADED, code(sendInTransaction(5, SHORT)));
+        }
+        assertEquals(1, Await.result(sendInTransaction(5, PartitionWorld.LONG)).baseOffset());
     }
 
     private void retryUntilDecided(RecordBatch batch) {
