@@ -3,19 +3,27 @@ package io.gokafka.simulation;
 import io.gokafka.simulation.invariant.Violation;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Runs many seeds: {@code --seeds N --first S --threads T --trace}. Ends with status 1 at the first violation, which it prints with
- * the last events.
- */
+/** Runs many seeds. Ends with status 1 after a violation, which it prints with the last events. */
 public final class Main {
+    private static final String USAGE = """
+            usage: ./simulate [OPTION...]
+              --seeds N        how many seeds to run (1000)
+              --first SEED     the first seed (1)
+              --threads N      how many seeds run at a time (1)
+              --one-partition  simulates one partition with its Raft group instead of whole brokers
+              --keep-going     prints one line for each violation, and goes on
+              --trace          prints the events of each seed, also when no rule is broken
+            """;
+    private static final Set<String> OPTIONS =
+            Set.of("seeds", "first", "threads", "one-partition", "keep-going", "trace");
     private static final long REPORT_NANOS = 10_000_000_000L;
 
     private final long first;
     private final long end;
-    private final boolean keepsGoing;
+    private final Map<String, String> options;
     private final AtomicLong next;
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong events = new AtomicLong();
@@ -23,22 +31,26 @@ public final class Main {
     private final long startedAt = System.nanoTime();
     private final AtomicLong reportAt = new AtomicLong(startedAt + REPORT_NANOS);
 
-    private Main(long first, long seeds, boolean keepsGoing) {
-        this.first = first;
-        this.end = first + seeds;
-        this.keepsGoing = keepsGoing;
-        this.next = new AtomicLong(first);
+    private Main(Map<String, String> options) {
+        this.options = options;
+        first = Long.parseLong(options.getOrDefault("first", "1"));
+        end = first + Long.parseLong(options.getOrDefault("seeds", "1000"));
+        next = new AtomicLong(first);
     }
 
     /** The command. */
     public static void main(String[] args) throws InterruptedException {
         Map<String, String> options = options(args);
-        Main main = new Main(
-                Long.parseLong(options.getOrDefault("first", "1")),
-                Long.parseLong(options.getOrDefault("seeds", "1000")),
-                options.containsKey("keep-going"));
-        boolean clean = main.run(Integer.parseInt(options.getOrDefault("threads", "1")));
-        System.exit(clean ? 0 : 1);
+        try {
+            if (!OPTIONS.containsAll(options.keySet())) {
+                System.out.print(USAGE);
+                System.exit(options.containsKey("help") ? 0 : 2);
+            }
+            System.exit(new Main(options).run(Integer.parseInt(options.getOrDefault("threads", "1"))) ? 0 : 1);
+        } catch (NumberFormatException e) {
+            System.out.print("--seeds, --first and --threads take a whole number\n" + USAGE);
+            System.exit(2);
+        }
     }
 
     private static Map<String, String> options(String[] args) {
@@ -60,37 +72,34 @@ public final class Main {
             worker.join();
         }
         report("done");
-        return violations.get() == 0;
+        return violations.get() == 0 && done.get() == end - first;
     }
 
     private void work() {
+        Runs runs = options.containsKey("one-partition") ? Runs.ofOnePartition() : Runs.ofWholeBrokers();
         for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
-            Simulation simulation = new Simulation(seed);
-            Optional<Violation> broken = run(simulation);
-            if (broken.isPresent()) {
-                violations.incrementAndGet();
-                if (!keepsGoing) {
-                    next.set(end);
-                    System.out.println(simulation.trace());
-                    broken.get().printStackTrace(System.out);
-                } else {
-                    System.out.println(String.valueOf(broken.get().getMessage())
-                            .lines()
-                            .findFirst()
-                            .orElse(""));
+            try {
+                events.addAndGet(runs.run(seed).events());
+                if (options.containsKey("trace")) {
+                    System.out.println(runs.trace());
                 }
+            } catch (Violation violation) {
+                report(violation, runs);
             }
             done.incrementAndGet();
             reportNowAndThen();
         }
     }
 
-    private Optional<Violation> run(Simulation simulation) {
-        try {
-            events.addAndGet(simulation.run().events());
-            return Optional.empty();
-        } catch (Violation violation) {
-            return Optional.of(violation);
+    private void report(Violation violation, Runs runs) {
+        violations.incrementAndGet();
+        if (options.containsKey("keep-going")) {
+            System.out.println(
+                    String.valueOf(violation.getMessage()).lines().findFirst().orElse(""));
+        } else {
+            next.set(end);
+            System.out.println(runs.trace());
+            violation.printStackTrace(System.out);
         }
     }
 

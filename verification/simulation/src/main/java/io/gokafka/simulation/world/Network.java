@@ -21,7 +21,8 @@ public final class Network {
     private int slowPerMille;
     private long slowMicros;
 
-    Network(Scheduler scheduler, int nodes) {
+    /** A calm network of nodes that are numbered from 0. */
+    public Network(Scheduler scheduler, int nodes) {
         this.scheduler = scheduler;
         this.nodes = nodes;
         this.cut = new boolean[nodes * nodes];
@@ -39,21 +40,24 @@ public final class Network {
         return !cut[link(from, to)];
     }
 
-    void cutOneWay(int from, int to) {
+    /** Nothing goes from one node to another any more. */
+    public void cutOneWay(int from, int to) {
         cut[link(from, to)] = from != to;
     }
 
-    void cut(int one, int other) {
+    /** Nothing goes between two nodes any more. */
+    public void cut(int one, int other) {
         cutOneWay(one, other);
         cutOneWay(other, one);
     }
 
-    void joinAll() {
+    /** Mends all cuts. */
+    public void joinAll() {
         Arrays.fill(cut, false);
     }
 
     /** Loses, delays, and perhaps repeats and reorders messages. */
-    void disturb(boolean unordered) {
+    public void disturb(boolean unordered) {
         lossPerMille = scheduler.below(200);
         slowPerMille = scheduler.below(100);
         slowMicros = 1_000L << scheduler.below(10);
@@ -61,7 +65,8 @@ public final class Network {
         overtakePerMille = unordered ? scheduler.below(60) : 0;
     }
 
-    void calm() {
+    /** Ends a disturbance. */
+    public void calm() {
         lossPerMille = 0;
         repeatPerMille = 0;
         overtakePerMille = 0;

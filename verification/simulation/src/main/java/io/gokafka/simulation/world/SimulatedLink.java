@@ -4,9 +4,6 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.replica.GroupTransport;
 import io.gokafka.raft.replica.RaftReplica;
-import io.gokafka.raft.rules.GroupView;
-import io.gokafka.raft.rules.ViewDecision;
-import io.gokafka.raft.rules.ViewDecision.Member;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,16 +23,14 @@ final class SimulatedLink implements GroupTransport {
     private final SimulatedBroker broker;
     private final Life life;
     private @Nullable RaftReplica replica;
-    private List<BrokerId> replicas;
+    private final GroupViews views;
     private Map<BrokerId, Life> view = Map.of();
-    private Optional<List<Member>> judged = Optional.empty();
-    private Optional<Object> leader = Optional.empty();
 
     SimulatedLink(World world, SimulatedBroker broker, Life life) {
         this.world = world;
         this.broker = broker;
         this.life = life;
-        this.replicas = world.firstVoters();
+        this.views = new GroupViews(broker.id(), world.firstVoters(), this::replica);
     }
 
     RaftReplica open(RaftReplica opened) {
@@ -102,42 +97,18 @@ final class SimulatedLink implements GroupTransport {
     /** The brokers' common view has changed, here. */
     void viewChanged(Map<BrokerId, Life> newView) {
         view = newView;
-        passUp();
+        Map<BrokerId, Object> incarnations = new LinkedHashMap<>();
+        newView.forEach((id, other) -> incarnations.put(id, other.incarnation()));
+        views.changed(incarnations);
     }
 
     @Override
     public void replicas(List<BrokerId> now) {
-        if (!now.equals(replicas)) {
-            replicas = now;
-            if (!view.isEmpty()) {
-                passUp();
-            }
-        }
-    }
-
-    private void passUp() {
-        Map<BrokerId, Object> incarnations = new LinkedHashMap<>();
-        List<Member> members = GroupView.members(replicas, broker.id(), view::containsKey).stream()
-                .map(b -> new Member(b, Objects.requireNonNull(view.get(b)).incarnation()))
-                .toList();
-        members.forEach(m -> incarnations.put(m.broker(), m.incarnation()));
-        replica().peersChanged(incarnations, () -> judge(members));
-    }
-
-    private void judge(List<Member> members) {
-        ViewDecision.Judge self = new ViewDecision.Judge(
-                life.incarnation(), replica().voters(), replica().leads(), leader);
-        Optional<List<Member>> before = judged;
-        judged = Optional.of(members);
-        switch (ViewDecision.of(before, members, self)) {
-            case ELECT -> replica().startElection();
-            case MAJORITY_LOST -> replica().majorityLost();
-            case NOTHING -> {}
-        }
+        views.replicas(now);
     }
 
     @Override
     public void leaderIs(Optional<BrokerId> now) {
-        leader = now.flatMap(b -> Optional.ofNullable(view.get(b))).map(Life::incarnation);
+        views.leaderIs(now);
     }
 }

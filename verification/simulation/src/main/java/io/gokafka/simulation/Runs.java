@@ -1,0 +1,50 @@
+package io.gokafka.simulation;
+
+import io.gokafka.simulation.invariant.Violation;
+import io.gokafka.simulation.loader.SimulationLoader;
+import java.util.Set;
+
+/** Runs seeds of one kind of simulation, one after the other. For one platform thread. */
+public interface Runs {
+    /**
+     * Runs a seed to its end. The same seed is the same run.
+     *
+     * @throws Violation when a rule was broken; the message names the seed
+     */
+    Simulation.Result run(long seed);
+
+    /** The last events of the last run, for a reader. */
+    String trace();
+
+    /** One partition with its Raft group. A seed takes milliseconds. */
+    static Runs ofOnePartition() {
+        return new Runs() {
+            private Simulation last = new Simulation(0);
+
+            @Override
+            public Simulation.Result run(long seed) {
+                last = new Simulation(seed);
+                return last.run();
+            }
+
+            @Override
+            public String trace() {
+                return last.trace();
+            }
+        };
+    }
+
+    /** Whole brokers with Kafka clients. The first seed takes seconds, as the broker's classes are loaded again. */
+    static Runs ofWholeBrokers() {
+        ClassLoader loader = new SimulationLoader(
+                Set.of(Runs.class.getName(), Simulation.Result.class.getName(), Violation.class.getName()));
+        try {
+            return loader.loadClass("io.gokafka.simulation.cluster.ClusterRun")
+                    .asSubclass(Runs.class)
+                    .getConstructor()
+                    .newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

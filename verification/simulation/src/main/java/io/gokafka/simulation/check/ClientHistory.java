@@ -1,0 +1,52 @@
+package io.gokafka.simulation.check;
+
+import io.gokafka.api.TopicPartition;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What all clients of a run have sent, were told and have read. */
+public final class ClientHistory {
+    private final List<Sent> plain = new ArrayList<>();
+    private final List<Transaction> transactions = new ArrayList<>();
+    private final Map<TopicPartition, List<Stored>> read = new LinkedHashMap<>();
+
+    /** Adds a record outside of transactions. */
+    public Sent write(String producer, TopicPartition partition) {
+        Sent sent = new Sent(producer, partition, producer + "." + plain.size());
+        plain.add(sent);
+        return sent;
+    }
+
+    /** Adds a transaction. */
+    public Transaction begin(String producer) {
+        Transaction transaction = new Transaction(producer + "/" + transactions.size());
+        transactions.add(transaction);
+        return transaction;
+    }
+
+    /** Adds what the one reader of a partition has read next. The reader begins at offset 0. */
+    public void read(TopicPartition partition, List<Stored> records) {
+        read.computeIfAbsent(partition, _ -> new ArrayList<>()).addAll(records);
+    }
+
+    /** How many transactions are known to be committed. */
+    public long committed() {
+        return transactions.stream()
+                .filter(each -> each.outcome() == Transaction.Outcome.COMMITTED)
+                .count();
+    }
+
+    List<Sent> plain() {
+        return plain;
+    }
+
+    List<Transaction> transactions() {
+        return transactions;
+    }
+
+    Map<TopicPartition, List<Stored>> read() {
+        return read;
+    }
+}

@@ -1,0 +1,67 @@
+package io.gokafka.simulation.check;
+
+import io.gokafka.api.TopicPartition;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A transaction as its producer knows it. */
+public final class Transaction {
+    /** What the producer knows of the end. */
+    public enum Outcome {
+        /** No commit was sent. */
+        NOT_COMMITTED,
+        /** A commit was sent, and not acknowledged. */
+        UNKNOWN,
+        COMMITTED
+    }
+
+    private final String name;
+    private final List<Sent> records = new ArrayList<>();
+    private final Map<Sent, Input> inputs = new LinkedHashMap<>();
+    private Outcome outcome = Outcome.NOT_COMMITTED;
+
+    /** A record that a processor has read. */
+    public record Input(TopicPartition partition, Stored record) {}
+
+    Transaction(String name) {
+        this.name = name;
+    }
+
+    /** Adds a record. */
+    public Sent write(TopicPartition partition) {
+        Sent sent = new Sent(name, partition, name + "." + records.size());
+        records.add(sent);
+        return sent;
+    }
+
+    /** Adds the result of an input. The transaction is going to commit the offset after the input. */
+    public Sent writeResult(TopicPartition partition, Input input) {
+        Sent result = write(partition);
+        inputs.put(result, input);
+        return result;
+    }
+
+    /** Notes what the producer knows now. */
+    public void outcome(Outcome now) {
+        outcome = now;
+    }
+
+    Outcome outcome() {
+        return outcome;
+    }
+
+    List<Sent> records() {
+        return records;
+    }
+
+    Map<Sent, Input> inputs() {
+        return inputs;
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

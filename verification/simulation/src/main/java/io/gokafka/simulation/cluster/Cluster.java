@@ -1,0 +1,124 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.simulation.kafka.Connection;
+import io.gokafka.simulation.kafka.Dialer;
+import io.gokafka.simulation.runtime.EventLoop;
+import io.gokafka.simulation.runtime.SimulatedProcess;
+import io.gokafka.simulation.world.Network;
+import io.gokafka.simulation.world.Scheduler;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The machines of one run and the network between them. The operator and each client have a node in that network, too. */
+final class Cluster {
+    static final int MACHINES = 6;
+    static final int OPERATOR = MACHINES;
+    static final int NODES = MACHINES + 12;
+
+    private final Scheduler chance = EventLoop.current().scheduler();
+    private final Network network = new Network(chance, NODES);
+    private final FailureDetector failureDetector = new FailureDetector(this);
+    private final List<Machine> machines = new ArrayList<>();
+    private final Scenario scenario;
+    private final Path folder;
+    private final SimulatedProcess operator;
+    private int nextNode = OPERATOR + 1;
+    private int heldRequestsPerMille;
+
+    Cluster(Scenario scenario, Path folder, SimulatedProcess operator) {
+        this.scenario = scenario;
+        this.folder = folder;
+        this.operator = operator;
+        for (int node = 0; node < MACHINES; node++) {
+            machines.add(new Machine(this, node));
+        }
+    }
+
+    /** Sends a message, which runs a task that does not block in the receiving process. Returns false when the message is lost. */
+    boolean send(int from, int to, SimulatedProcess receiver, Runnable task) {
+        OptionalLong arrival = network.arrival(from, to);
+        arrival.ifPresent(nanos -> receiver.at(nanos, task));
+        return arrival.isPresent();
+    }
+
+    /** Gives a client a node of its own. */
+    Dialer newClientNode() {
+        int node = Objects.checkIndex(nextNode++, NODES);
+        return new Dialer() {
+            @Override
+            public List<String> bootstrapHosts() {
+                return machines.stream()
+                        .map(machine -> machine.address(Machine.KAFKA_PORT).host())
+                        .toList();
+            }
+
+            @Override
+            public Optional<Connection> connect(String host) {
+                return at(host).filter(broker -> broker.kafkaPort.isPresent())
+                        .map(broker -> new KafkaConnection(Cluster.this, node, broker));
+            }
+        };
+    }
+
+    /** The broker that runs at an IP address. */
+    Optional<BrokerProcess> at(String host) {
+        return machines.get(Integer.parseInt(host.substring(host.lastIndexOf('.') + 1)) - 1)
+                .running();
+    }
+
+    List<Machine> machines() {
+        return machines;
+    }
+
+    List<Machine> machines(Machine.Duty duty) {
+        return machines.stream().filter(machine -> machine.duty() == duty).toList();
+    }
+
+    List<BrokerProcess> running() {
+        return machines.stream().flatMap(machine -> machine.running().stream()).toList();
+    }
+
+    /** One of some values, by the seed. */
+    <T> T any(List<T> values) {
+        return values.get(chance.below(values.size()));
+    }
+
+    Scheduler chance() {
+        return chance;
+    }
+
+    Network network() {
+        return network;
+    }
+
+    FailureDetector failureDetector() {
+        return failureDetector;
+    }
+
+    Scenario scenario() {
+        return scenario;
+    }
+
+    /** Where the data directories are. */
+    Path folder() {
+        return folder;
+    }
+
+    /** The process that starts brokers, makes faults and asks for changes. */
+    SimulatedProcess operator() {
+        return operator;
+    }
+
+    /** How many of a thousand requests of Kafka clients are held up on their way. */
+    int heldRequestsPerMille() {
+        return heldRequestsPerMille;
+    }
+
+    void heldRequestsPerMille(int now) {
+        heldRequestsPerMille = now;
+    }
+}

@@ -1,0 +1,140 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.LogId;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.storage.ForwardingPartitionLog;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Storage;
+import io.gokafka.api.storage.StorageContext;
+import io.gokafka.api.storage.Vote;
+import io.gokafka.api.storage.VoteStore;
+import io.gokafka.api.storage.support.SimpleReplicaStore;
+import io.gokafka.simulation.runtime.Waits;
+import io.gokafka.simulation.world.Scheduler;
+import io.gokafka.tck.storage.InMemoryStorageProvider;
+import java.nio.file.Path;
+import java.util.Set;
+
+/** The logs of one machine, in memory. A sync takes simulated time, and a crash loses some of the entries that were not synced. */
+final class Disk {
+    private static final int SEGMENT_BYTES = 1_000;
+    private static final long USUAL_SYNC_NANOS = 600_000;
+    private static final long SLOW_SYNC_NANOS = 300_000_000;
+
+    private final Scheduler chance;
+    private InMemoryStorageProvider memory = new InMemoryStorageProvider();
+    private int crashes;
+    private boolean slow;
+    private boolean full;
+
+    Disk(Scheduler chance) {
+        this.chance = chance;
+    }
+
+    Storage open() {
+        return new SlowStorage(
+                memory.open(new StorageContext(place(), Settings.defaults(), java.time.Clock.systemUTC())));
+    }
+
+    private Path place() {
+        return Path.of("after-" + crashes + "-crashes");
+    }
+
+    void crash() {
+        Path before = place();
+        crashes++;
+        memory.copyAfterCrash(before, place(), log -> chance.between(log.durableIndex(), log.lastIndex() + 1));
+    }
+
+    void erase() {
+        memory = new InMemoryStorageProvider();
+    }
+
+    void slow(boolean now) {
+        slow = now;
+    }
+
+    void full(boolean now) {
+        full = now;
+    }
+
+    boolean isFull() {
+        return full;
+    }
+
+    private void awaitSync() {
+        Waits.exactly(chance.between(1, slow ? SLOW_SYNC_NANOS : USUAL_SYNC_NANOS));
+    }
+
+    private final class SlowStorage implements Storage {
+        private final Storage storage;
+
+        SlowStorage(Storage storage) {
+            this.storage = storage;
+        }
+
+        @Override
+        public Set<LogId> list() {
+            return storage.list();
+        }
+
+        @Override
+        public ReplicaStore open(LogId id, LogConfig config) {
+            ReplicaStore store = storage.open(id, withSmallSegments(config));
+            return new SimpleReplicaStore(
+                    slow(store.log()), slow(store.votes()), store.snapshots(), store::close, () -> {});
+        }
+
+        @Override
+        public void delete(LogId id) {
+            storage.delete(id);
+        }
+
+        @Override
+        public boolean canCompact() {
+            return storage.canCompact();
+        }
+
+        @Override
+        public void close() {
+            storage.close();
+        }
+    }
+
+    /** A run writes kilobytes. Compaction only takes closed segments. */
+    private static LogConfig withSmallSegments(LogConfig config) {
+        return new LogConfig(SEGMENT_BYTES, config.segmentAge());
+    }
+
+    private PartitionLog slow(PartitionLog log) {
+        return new ForwardingPartitionLog(log) {
+            @Override
+            public void reconfigure(LogConfig config) {
+                log.reconfigure(withSmallSegments(config));
+            }
+
+            @Override
+            public long sync() {
+                awaitSync();
+                return log.sync();
+            }
+        };
+    }
+
+    private VoteStore slow(VoteStore votes) {
+        return new VoteStore() {
+            @Override
+            public Vote load() {
+                return votes.load();
+            }
+
+            @Override
+            public void store(Vote vote) {
+                awaitSync();
+                votes.store(vote);
+            }
+        };
+    }
+}

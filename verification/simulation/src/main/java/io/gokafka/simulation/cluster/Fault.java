@@ -1,0 +1,35 @@
+package io.gokafka.simulation.cluster;
+
+/** The kinds of faults, and of changes that an operator makes. {@link Faults} carries them out. */
+enum Fault {
+    /** One broker loses power. */
+    CRASH,
+    /** The leader of a partition of a coordinator loses power. */
+    CRASH_COORDINATOR,
+    /** All brokers lose power. */
+    CRASH_ALL,
+    /** SIGTERM, and a new start. */
+    RESTART,
+    /** SIGSTOP, and later SIGCONT. */
+    PAUSE,
+    /** One broker cannot reach the others, in one direction or in both. Clients still reach the broker. */
+    ISOLATE,
+    /** Messages are lost and delayed on all links. */
+    BAD_NETWORK,
+    /** Requests of clients arrive seconds late. */
+    LATE_REQUESTS,
+    SLOW_DISK,
+    FULL_DISK,
+    /** The wall clock of a broker jumps by up to five minutes. */
+    CLOCK_JUMP,
+    /** Some brokers are away for up to two hours. */
+    LONG_OUTAGE,
+    /** A partition, perhaps of an internal topic, is reassigned. */
+    MOVE,
+    JOIN,
+    REMOVE,
+    /** A broker loses all of its logs, and keeps its identity. */
+    LOSE_LOGS,
+    /** A broker loses its disk, is removed, and joins again under its old name. */
+    LOSE_DISK
+}

@@ -1,0 +1,238 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.simulation.runtime.EventLoop;
+import io.gokafka.simulation.runtime.SimulatedProcess;
+import io.gokafka.simulation.runtime.Story;
+import io.gokafka.simulation.world.Scheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Makes the faults of a scenario. Each fault has a thread that begins and ends the fault, so faults overlap. */
+final class Faults {
+    private static final long LONGEST_GAP_MILLIS = 2_000;
+    private static final long LONGEST_FAULT_MILLIS = 5_000;
+    private static final long CLOCK_JUMP_MILLIS = 300_000;
+    /** How often the timers fire during a long outage. */
+    private static final int ROUNDS_OF_AN_OUTAGE = 40;
+
+    private static final int FEWEST_BROKERS = 3;
+
+    private final Cluster cluster;
+    private final Operator operator;
+    private final Scheduler chance;
+    private final List<Thread> threads = new ArrayList<>();
+    private int cuts;
+    private boolean hadOutage;
+    private boolean hasLostData;
+    private boolean changesMembers;
+
+    Faults(Cluster cluster, Operator operator) {
+        this.cluster = cluster;
+        this.operator = operator;
+        chance = cluster.chance();
+    }
+
+    /** Begins some faults, one after the other. Some of them may last when the method returns. */
+    void make(int count) throws InterruptedException {
+        for (int i = 0; i < count; i++) {
+            Thread.sleep(Duration.ofMillis(chance.between(0, LONGEST_GAP_MILLIS)));
+            Fault fault = cluster.any(cluster.scenario().faults());
+            Machine machine = cluster.any(cluster.machines(Machine.Duty.MEMBER));
+            Story.tell(() -> "FAULT " + fault + " " + machine);
+            Thread thread = cluster.operator().start(fault.name(), () -> make(fault, machine));
+            threads.add(thread);
+            if (fault == Fault.LONG_OUTAGE) {
+                thread.join();
+            }
+        }
+    }
+
+    /** Whether all faults have ended, and the cluster has made all changes of its members. */
+    boolean areOver() {
+        return threads.stream().noneMatch(Thread::isAlive);
+    }
+
+    private void make(Fault fault, Machine machine) throws InterruptedException {
+        switch (fault) {
+            case CRASH -> during(crash(List.of(machine)));
+            case CRASH_COORDINATOR -> during(crash(List.of(anyCoordinator().orElse(machine))));
+            case CRASH_ALL -> during(crash(cluster.machines()));
+            case RESTART -> restart(machine);
+            case PAUSE -> during(pause(List.of(machine)));
+            case ISOLATE -> during(isolate(List.of(machine), chance.below(3) == 0));
+            case BAD_NETWORK -> {
+                cluster.network().disturb(false);
+                during(cluster.network()::calm);
+            }
+            case LATE_REQUESTS -> {
+                cluster.heldRequestsPerMille(100);
+                during(() -> cluster.heldRequestsPerMille(0));
+            }
+            case SLOW_DISK -> {
+                machine.disk().slow(true);
+                during(() -> machine.disk().slow(false));
+            }
+            case FULL_DISK -> {
+                machine.disk().full(true);
+                during(() -> machine.disk().full(false));
+            }
+            case CLOCK_JUMP -> machine.setClock(chance.between(-CLOCK_JUMP_MILLIS, CLOCK_JUMP_MILLIS));
+            case LONG_OUTAGE -> longOutage(machine);
+            case MOVE -> operator.moveAnyPartition();
+            case JOIN -> changeMembers(this::join);
+            case REMOVE -> changeMembers(() -> remove(machine));
+            case LOSE_LOGS -> changeMembers(() -> loseLogs(machine));
+            case LOSE_DISK -> changeMembers(() -> loseDisk(machine));
+        }
+    }
+
+    private void during(Runnable end) throws InterruptedException {
+        Thread.sleep(Duration.ofMillis(chance.between(1, LONGEST_FAULT_MILLIS >> chance.below(4))));
+        Story.tell(() -> "a fault ends");
+        end.run();
+    }
+
+    private Optional<Machine> anyCoordinator() {
+        List<BrokerId> coordinators = new Replicas(cluster).coordinators();
+        BrokerId chosen = coordinators.isEmpty() ? null : cluster.any(coordinators);
+        return cluster.machines().stream()
+                .filter(machine -> machine.id().equals(chosen))
+                .findFirst();
+    }
+
+    /** This method and the next two return what ends the fault. */
+    private static Runnable crash(List<Machine> machines) {
+        machines.forEach(Machine::crash);
+        return () -> machines.forEach(Machine::start);
+    }
+
+    private Runnable pause(List<Machine> machines) {
+        List<SimulatedProcess> processes = machines.stream()
+                .flatMap(machine -> machine.running().stream())
+                .map(BrokerProcess::process)
+                .toList();
+        processes.forEach(SimulatedProcess::pause);
+        cluster.failureDetector().changed();
+        return () -> {
+            processes.forEach(SimulatedProcess::resume);
+            cluster.failureDetector().changed();
+        };
+    }
+
+    private Runnable isolate(List<Machine> machines, boolean oneWay) {
+        cuts++;
+        for (Machine inside : machines) {
+            for (Machine outside : cluster.machines()) {
+                if (!machines.contains(outside)) {
+                    cluster.network().cutOneWay(inside.node(), outside.node());
+                    if (!oneWay) {
+                        cluster.network().cutOneWay(outside.node(), inside.node());
+                    }
+                }
+            }
+        }
+        cluster.failureDetector().changed();
+        return () -> {
+            if (--cuts == 0) {
+                cluster.network().joinAll();
+                cluster.failureDetector().changed();
+            }
+        };
+    }
+
+    private void restart(Machine machine) throws InterruptedException {
+        Optional<BrokerProcess> broker = machine.running().filter(BrokerProcess::isReady);
+        if (broker.isPresent()) {
+            broker.get().stop();
+            while (!broker.get().process().isDead()) {
+                Thread.sleep(Duration.ofMillis(100));
+            }
+            during(machine::start);
+        }
+    }
+
+    /** Two brokers of five leave the metadata its majority, and take the majority of some partitions. */
+    private void longOutage(Machine first) throws InterruptedException {
+        if (hadOutage) {
+            return;
+        }
+        hadOutage = true;
+        List<Machine> away = Stream.of(first, cluster.any(cluster.machines(Machine.Duty.MEMBER)))
+                .distinct()
+                .toList();
+        Duration length = Duration.ofMinutes(chance.between(10, 120));
+        Runnable end = switch (chance.below(4)) {
+            case 0 -> pause(away);
+            case 1 -> isolate(away, false);
+            default -> crash(away);
+        };
+        Story.tell(() -> away + " are away for " + length);
+        idle(length);
+        Story.tell(() -> away + " are back");
+        end.run();
+    }
+
+    /** Lets a long time pass in a few rounds of timers. */
+    static void idle(Duration length) throws InterruptedException {
+        EventLoop.current().timerSlack(length.dividedBy(ROUNDS_OF_AN_OUTAGE));
+        Thread.sleep(length);
+        EventLoop.current().timerSlack(Duration.ZERO);
+    }
+
+    /** An operator makes one such change at a time. */
+    private void changeMembers(SimulatedProcess.Task change) throws InterruptedException {
+        if (!changesMembers) {
+            changesMembers = true;
+            change.run();
+            changesMembers = false;
+        }
+    }
+
+    private void join() throws InterruptedException {
+        List<Machine> unused = cluster.machines(Machine.Duty.UNUSED);
+        if (!unused.isEmpty()) {
+            operator.addBroker(cluster.any(unused));
+        }
+    }
+
+    private void remove(Machine machine) throws InterruptedException {
+        if (cluster.machines(Machine.Duty.MEMBER).size() > FEWEST_BROKERS) {
+            machine.duty(Machine.Duty.LEAVING);
+            operator.removeBroker(machine);
+        }
+    }
+
+    private void loseLogs(Machine machine) throws InterruptedException {
+        if (mayLoseData()) {
+            Runnable restart = crash(List.of(machine));
+            machine.disk().erase();
+            during(restart);
+        }
+    }
+
+    private void loseDisk(Machine machine) throws InterruptedException {
+        if (mayLoseData()) {
+            machine.duty(Machine.Duty.LOST);
+            machine.replaceDisk();
+            operator.removeBroker(machine);
+            operator.addBroker(machine);
+        }
+    }
+
+    /** The promise holds while a majority of each group keeps its disks. So a run loses one disk at most. */
+    private boolean mayLoseData() {
+        boolean allRun = cluster.machines(Machine.Duty.MEMBER).stream()
+                .allMatch(machine ->
+                        machine.running().filter(BrokerProcess::isReady).isPresent());
+        if (hasLostData || !allRun || !new Replicas(cluster).surviveALostDisk()) {
+            return false;
+        }
+        Story.tell(() -> "the data is lost");
+        hasLostData = true;
+        return true;
+    }
+}

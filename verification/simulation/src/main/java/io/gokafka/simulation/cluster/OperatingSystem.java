@@ -1,0 +1,83 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.security.Tls;
+import io.gokafka.api.tls.TlsSocket;
+import io.gokafka.broker.disk.DiskSpace;
+import io.gokafka.simulation.loader.Replaces;
+import io.gokafka.simulation.runtime.SimulatedProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.SocketAddress;
+import java.nio.channels.FileChannel;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Stand-ins for the sockets and files that a broker uses besides its plugins. The HTTP port never gets a connection. The small files of a
+ * data directory are real, and are not synced.
+ */
+public final class OperatingSystem {
+    private static final String SERVER_SOCKET = "io.gokafka.api.tls.TlsSocket$Server";
+    private static final String FILE = "java.nio.channels.FileChannel";
+    private static final long DISK_BYTES = 1L << 40;
+
+    private OperatingSystem() {}
+
+    @Replaces(SERVER_SOCKET)
+    public static void bind(TlsSocket.Server socket, SocketAddress address, int backlog) {}
+
+    @Replaces(SERVER_SOCKET)
+    public static int getLocalPort(TlsSocket.Server socket) {
+        return Machine.HTTP_PORT;
+    }
+
+    @Replaces(SERVER_SOCKET)
+    public static TlsSocket accept(TlsSocket.Server socket) {
+        return new CompletableFuture<TlsSocket>().join();
+    }
+
+    @Replaces("io.gokafka.broker.http.HttpBootstrap")
+    public static Optional<List<HostPort>> addresses(HostPort address, String transport, Optional<Tls> tls) {
+        return Optional.empty();
+    }
+
+    /** The lock of a data directory ends with the process. */
+    @Replaces(FILE)
+    public static FileChannel open(Path file, Set<? extends OpenOption> options, FileAttribute<?>[] attributes)
+            throws IOException {
+        FileChannel channel = file.getFileSystem().provider().newFileChannel(file, options, attributes);
+        SimulatedProcess.current().atDeath(() -> {
+            try {
+                channel.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        return channel;
+    }
+
+    @Replaces(FILE)
+    public static void force(FileChannel channel, boolean metaData) {}
+
+    @Replaces("io.gokafka.broker.disk.DiskSpace$Probe")
+    public static DiskSpace.Probe of(Path directory) {
+        Disk disk = BrokerProcess.current().machine().disk();
+        return new DiskSpace.Probe() {
+            @Override
+            public long usable() {
+                return disk.isFull() ? 0 : DISK_BYTES;
+            }
+
+            @Override
+            public long total() {
+                return DISK_BYTES;
+            }
+        };
+    }
+}

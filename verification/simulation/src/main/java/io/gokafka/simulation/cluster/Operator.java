@@ -1,0 +1,112 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.ReassignPartition;
+import io.gokafka.api.request.RemoveBroker;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Response;
+import io.gokafka.simulation.runtime.Story;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Asks the cluster for changes over the native API, through any broker, until the cluster has made them. */
+final class Operator {
+    private static final Duration ONE_TRY = Duration.ofSeconds(20);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final int REPLICATION_FACTOR = 3;
+
+    private final Cluster cluster;
+    private final NativeCalls calls;
+
+    Operator(Cluster cluster) {
+        this.cluster = cluster;
+        calls = new NativeCalls(cluster, Cluster.OPERATOR);
+    }
+
+    /** Starts a broker on an unused machine, and waits until the broker serves. */
+    void addBroker(Machine machine) throws InterruptedException {
+        machine.duty(Machine.Duty.MEMBER);
+        machine.start();
+        while (machine.duty() == Machine.Duty.MEMBER
+                && machine.running().filter(BrokerProcess::isReady).isEmpty()) {
+            Thread.sleep(Duration.ofMillis(50));
+        }
+    }
+
+    /** Waits until the broker is no member any more, then switches its machine off and empties the disk. */
+    void removeBroker(Machine machine) throws InterruptedException {
+        insist(new RemoveBroker(machine.id()), ErrorCode.UNKNOWN_BROKER);
+        Story.tell(() -> machine + " is removed");
+        machine.duty(Machine.Duty.UNUSED);
+        machine.replaceDisk();
+    }
+
+    void createTopic(String name, int partitions, Map<String, String> settings) throws InterruptedException {
+        insist(new CreateTopic(name, partitions, REPLICATION_FACTOR, settings, false), ErrorCode.TOPIC_EXISTS);
+    }
+
+    /** Asks once for a move of any partition to any three brokers. The cluster may refuse the move. */
+    void moveAnyPartition() throws InterruptedException {
+        List<Machine> candidates = new ArrayList<>(cluster.machines(Machine.Duty.MEMBER));
+        List<BrokerId> replicas = new ArrayList<>();
+        while (replicas.size() < REPLICATION_FACTOR && !candidates.isEmpty()) {
+            replicas.add(
+                    candidates.remove(cluster.chance().below(candidates.size())).id());
+        }
+        try {
+            List<Metadata.Topic> topics =
+                    ask(new Metadata(List.of(), true, false)).topics();
+            if (replicas.size() == REPLICATION_FACTOR && !topics.isEmpty()) {
+                Metadata.Topic topic = cluster.any(topics);
+                int partition = cluster.any(topic.partitions()).partition();
+                Story.tell(() -> "moves " + topic.name() + "-" + partition + " to " + replicas);
+                var _ = ask(new ReassignPartition(topic.name(), partition, Optional.of(replicas)));
+            }
+        } catch (RequestException e) {
+            Story.tell(() -> "no move: " + e.getMessage());
+        }
+    }
+
+    /** Asks any broker once. Throws {@link RequestException} when the request fails. */
+    <R extends Response> R ask(Request<R> request) throws InterruptedException {
+        HostPort address = cluster.any(cluster.machines(Machine.Duty.MEMBER)).address(Machine.NATIVE_PORT);
+        try {
+            return calls.broker(address)
+                    .submit(request, new RequestContext("operator", "127.0.0.1:1"))
+                    .get(ONE_TRY.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw (RequestException) Objects.requireNonNull(e.getCause());
+        } catch (TimeoutException e) {
+            throw new RequestException(ErrorCode.TIMEOUT, address + " does not answer");
+        }
+    }
+
+    /** A change that is never made fails the run when the cluster has not come to rest in time. */
+    private void insist(Request<?> request, ErrorCode whenDoneBefore) throws InterruptedException {
+        while (true) {
+            try {
+                var _ = ask(request);
+                return;
+            } catch (RequestException e) {
+                Story.tell(() -> request + ": " + e.code() + ", " + e.getMessage());
+                if (e.code() == whenDoneBefore) {
+                    return;
+                }
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.LogId;
+import io.gokafka.api.consensus.GroupStatus;
+import io.gokafka.api.storage.Vote;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Looks at the replicas of all running brokers, without a request. */
+final class Replicas {
+    private static final int SAFE_VOTERS = 3;
+
+    private final Map<LogId, Map<BrokerId, SimulatedConsensus.ReplicaStatus>> groups = new TreeMap<>();
+
+    Replicas(Cluster cluster) {
+        for (BrokerProcess broker : cluster.running()) {
+            broker.consensus.ifPresent(consensus -> consensus
+                    .replicas()
+                    .forEach((id, replica) -> groups.computeIfAbsent(id, _ -> new LinkedHashMap<>())
+                            .put(broker.machine().id(), replica)));
+        }
+    }
+
+    /** The brokers that lead a partition of a coordinator. */
+    List<BrokerId> coordinators() {
+        List<BrokerId> leaders = new ArrayList<>();
+        groups.forEach((id, replicas) -> replicas.forEach((broker, replica) -> {
+            if (replica.status().isLeader()
+                    && (id.value().startsWith("__consumer_offsets")
+                            || id.value().startsWith("__transaction_state"))) {
+                leaders.add(broker);
+            }
+        }));
+        return leaders;
+    }
+
+    /** Whether each group has three voters or more by the view of each of its replicas, and each voter runs and has a vote on its disk. */
+    boolean surviveALostDisk() {
+        return groups.values().stream()
+                .allMatch(replicas -> replicas.values().stream().allMatch(replica -> {
+                    List<BrokerId> voters = replica.status().voters();
+                    return voters.size() >= SAFE_VOTERS
+                            && voters.stream().allMatch(voter -> hasVoted(replicas.get(voter)));
+                }));
+    }
+
+    private static boolean hasVoted(SimulatedConsensus.@Nullable ReplicaStatus replica) {
+        return replica != null && !replica.store().votes().load().equals(Vote.NONE);
+    }
+
+    /** A group whose voters do not all have the leader's log, or that has fewer than three voters. */
+    Optional<String> unevenGroup() {
+        return groups.entrySet().stream()
+                .filter(group -> !isEven(group.getValue()))
+                .map(group -> group.getKey() + " "
+                        + group.getValue().entrySet().stream()
+                                .map(e -> e.getKey() + ": " + e.getValue().status())
+                                .toList())
+                .findFirst();
+    }
+
+    private static boolean isEven(Map<BrokerId, SimulatedConsensus.ReplicaStatus> replicas) {
+        return replicas.values().stream()
+                .map(SimulatedConsensus.ReplicaStatus::status)
+                .filter(GroupStatus::isLeader)
+                .anyMatch(leader -> leader.voters().size() >= SAFE_VOTERS
+                        && replicas.keySet().containsAll(leader.voters())
+                        && leader.voters().stream()
+                                .map(replicas::get)
+                                .allMatch(voter -> voter.status().commitIndex() == leader.commitIndex()
+                                        && voter.status().highWatermark() == leader.highWatermark()));
+    }
+}

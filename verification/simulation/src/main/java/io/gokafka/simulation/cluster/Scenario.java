@@ -1,0 +1,61 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.simulation.world.Scheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What the seed decides before a run begins. Each run has only some kinds of faults, so that each kind is frequent in some runs.
+ *
+ * @param brokers how many brokers the cluster has at first
+ * @param faults the kinds of faults
+ * @param stallsPerMille how many of a thousand ready threads of a broker wait for milliseconds
+ * @param isClassicGroup whether the processors use the classic group protocol
+ * @param isCompacted whether the topic of the transactions is compacted
+ * @param transactionTimeout what the producers ask for
+ * @param settings the settings of all brokers
+ */
+record Scenario(
+        int brokers,
+        List<Fault> faults,
+        int stallsPerMille,
+        boolean isClassicGroup,
+        boolean isCompacted,
+        Duration transactionTimeout,
+        Map<String, String> settings) {
+    /** The longest time for which a broker remembers anything of an idle client. */
+    static final Duration LONGEST_RETENTION = Duration.ofDays(7);
+
+    static Scenario of(Scheduler chance) {
+        List<Fault> faults = new ArrayList<>();
+        while (faults.isEmpty()) {
+            Stream.of(Fault.values()).filter(_ -> chance.below(3) == 0).forEach(faults::add);
+        }
+        Map<String, String> settings = new TreeMap<>();
+        settings.put("offsets-topic-partitions", String.valueOf(1 + chance.below(2)));
+        settings.put("transactions-topic-partitions", String.valueOf(1 + chance.below(2)));
+        settings.put("group-session-timeout", "4s");
+        settings.put("group-heartbeat-interval", "500ms");
+        settings.put("group-min-session-timeout", "1s");
+        settings.put("group-initial-rebalance-delay", "100ms");
+        settings.put("compaction-check-interval", "3s");
+        settings.put("compaction-memory", "1MiB");
+        if (chance.below(2) == 0) {
+            settings.put("transaction-max-timeout", "1m");
+            settings.put("transactional-id-expiration", "30m");
+            settings.put("producer-id-expiration", "30m");
+        }
+        return new Scenario(
+                3 + chance.below(3),
+                faults,
+                List.of(0, 2, 10, 40).get(chance.below(4)),
+                chance.below(3) == 0,
+                chance.below(4) == 0,
+                Duration.ofSeconds(chance.below(3) == 0 ? 4 : 60),
+                settings);
+    }
+}

@@ -1,0 +1,215 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.LogId;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.ConsensusContext;
+import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.consensus.GroupSpec;
+import io.gokafka.api.consensus.GroupStatus;
+import io.gokafka.api.consensus.ReplicaGroup;
+import io.gokafka.api.consensus.ReplicaListener;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.raft.RaftSettings;
+import io.gokafka.raft.message.RaftMessage;
+import io.gokafka.raft.replica.CatchUpBudget;
+import io.gokafka.raft.replica.ElectionRate;
+import io.gokafka.raft.replica.GroupTransport;
+import io.gokafka.raft.replica.RaftReplica;
+import io.gokafka.raft.replica.ReplicaOptions;
+import io.gokafka.raft.replica.Timers;
+import io.gokafka.simulation.runtime.Story;
+import io.gokafka.simulation.world.GroupViews;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** One broker's Raft groups on the simulated network. Does what the JGroups plugin does around {@link RaftReplica}. */
+final class SimulatedConsensus implements Consensus, Timers {
+    private static final Duration HOUSEKEEPING = Duration.ofSeconds(1);
+    private static final Duration LEADER_SILENCE = Duration.ofSeconds(20);
+    private static final int CHECK_LEADER_EVERY = 10;
+
+    private final BrokerProcess broker;
+    private final ConsensusContext context;
+    private final RaftSettings settings;
+    private final Map<LogId, Group> groups = new LinkedHashMap<>();
+    private final CatchUpBudget catchUp = new CatchUpBudget(CatchUpBudget.BYTES);
+    private final ElectionRate electionRate = new ElectionRate(System.nanoTime());
+    private Set<BrokerId> peers;
+    private Map<BrokerId, SimulatedConsensus> view;
+    private Consumer<Set<BrokerId>> listener = _ -> {};
+    private long rounds;
+
+    private SimulatedConsensus(BrokerProcess broker, ConsensusContext context, RaftSettings settings) {
+        this.broker = broker;
+        this.context = context;
+        this.settings = settings;
+        peers = context.peers().keySet();
+        view = Map.of(context.self(), this);
+    }
+
+    static SimulatedConsensus start(BrokerProcess broker, ConsensusContext context, RaftSettings settings) {
+        SimulatedConsensus consensus = new SimulatedConsensus(broker, context, settings);
+        broker.consensus = Optional.of(consensus);
+        broker.cluster().failureDetector().changed();
+        consensus.after(HOUSEKEEPING, consensus::housekeep);
+        return consensus;
+    }
+
+    @Override
+    public ReplicaGroup open(GroupSpec spec, ReplicaStore store, ReplicaListener replicaListener) {
+        if (broker.consensus.isEmpty() || groups.containsKey(spec.id())) {
+            throw new ConsensusException.Refused(
+                    "group " + spec.id() + " is open already, or consensus is closed", null);
+        }
+        Executor threads = Thread::startVirtualThread;
+        Group group = new Group(new ReplicaOptions(
+                context.self(),
+                spec,
+                store,
+                replicaListener,
+                context.durability(),
+                settings,
+                this,
+                threads,
+                Runnable::run,
+                threads,
+                catchUp,
+                electionRate));
+        groups.put(spec.id(), group);
+        group.views.changed(Map.copyOf(view));
+        return group.replica;
+    }
+
+    private void housekeep() {
+        boolean checkLeader = ++rounds % CHECK_LEADER_EVERY == 0;
+        groups.values().forEach(group -> group.replica.housekeep(checkLeader, LEADER_SILENCE));
+        after(HOUSEKEEPING, this::housekeep);
+    }
+
+    /** Whether this broker has the other one's address, and so connects to the other one. */
+    boolean knows(SimulatedConsensus other) {
+        return peers.contains(other.context.self());
+    }
+
+    /** The failure detector has a new view. */
+    void see(Map<BrokerId, SimulatedConsensus> reachable) {
+        if (!reachable.equals(view)) {
+            view = reachable;
+            Story.tell(() -> "sees " + reachable.keySet());
+            groups.values().forEach(group -> group.views.changed(Map.copyOf(reachable)));
+            listener.accept(reachable.keySet());
+        }
+    }
+
+    /** The open replicas. */
+    Map<LogId, ReplicaStatus> replicas() {
+        Map<LogId, ReplicaStatus> all = new LinkedHashMap<>();
+        groups.forEach((id, group) -> all.put(id, new ReplicaStatus(group.replica.status(), group.store)));
+        return all;
+    }
+
+    /** What the simulation may see of a replica. */
+    record ReplicaStatus(GroupStatus status, ReplicaStore store) {}
+
+    @Override
+    public void updatePeers(Map<BrokerId, HostPort> now) {
+        peers = now.keySet();
+        broker.cluster().failureDetector().changed();
+    }
+
+    @Override
+    public Set<BrokerId> reachable() {
+        return view.keySet();
+    }
+
+    @Override
+    public void onReachableChange(Consumer<Set<BrokerId>> now) {
+        listener = now;
+    }
+
+    @Override
+    public long nanos() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public long wallMillis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+        broker.process().after(delay.toNanos(), task);
+    }
+
+    @Override
+    public void close() {
+        broker.consensus = Optional.empty();
+        List.copyOf(groups.values()).forEach(group -> group.replica.close());
+        broker.cluster().failureDetector().changed();
+    }
+
+    private void received(SimulatedConsensus sender, LogId id, RaftMessage message, byte[] payload) {
+        Group group = groups.get(id);
+        if (group != null && sender.equals(view.get(sender.context.self()))) {
+            group.replica.received(sender.context.self(), message, ByteBuffer.wrap(payload));
+        }
+    }
+
+    private final class Group implements GroupTransport {
+        private final LogId id;
+        private final ReplicaStore store;
+        private final GroupViews views;
+        private final RaftReplica replica;
+
+        Group(ReplicaOptions options) {
+            id = options.spec().id();
+            store = options.store();
+            views = new GroupViews(context.self(), options.spec().initialVoters(), this::replica);
+            replica = new RaftReplica(options, this, () -> groups.remove(id));
+        }
+
+        private RaftReplica replica() {
+            return replica;
+        }
+
+        @Override
+        public void send(BrokerId to, RaftMessage message, byte[] payload, int offset, int length) {
+            SimulatedConsensus target = view.get(to);
+            if (target != null) {
+                byte[] copy = Arrays.copyOfRange(payload, offset, offset + length);
+                broker.cluster()
+                        .send(
+                                broker.machine().node(),
+                                target.broker.machine().node(),
+                                target.broker.process(),
+                                () -> target.received(SimulatedConsensus.this, id, message, copy));
+            }
+        }
+
+        @Override
+        public Set<BrokerId> reachable() {
+            return view.keySet();
+        }
+
+        @Override
+        public void replicas(List<BrokerId> replicas) {
+            views.replicas(replicas);
+        }
+
+        @Override
+        public void leaderIs(Optional<BrokerId> leader) {
+            views.leaderIs(leader);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.simulation.check.ClientHistory;
+import io.gokafka.simulation.check.ExactlyOnce;
+import io.gokafka.simulation.check.Stored;
+import io.gokafka.simulation.invariant.Violation;
+import io.gokafka.simulation.kafka.Application;
+import io.gokafka.simulation.kafka.Fetcher;
+import io.gokafka.simulation.kafka.IdempotentWriter;
+import io.gokafka.simulation.kafka.LedgerReader;
+import io.gokafka.simulation.kafka.LedgerWriter;
+import io.gokafka.simulation.kafka.Library;
+import io.gokafka.simulation.kafka.Processor;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The topics and the applications of a run. A new feature joins the simulation with an {@link Application} here, and a rule to check. */
+final class Workload {
+    private static final List<TopicPartition> EVENTS = partitions("events", 2);
+    private static final List<TopicPartition> LEDGER = partitions("ledger", 3);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(900);
+    private static final Duration TO_READ_ALL = Duration.ofMinutes(2);
+
+    private final Cluster cluster;
+    private final ClientHistory history = new ClientHistory();
+    private final List<IdempotentWriter> writers = new ArrayList<>();
+    /** Each list is served when one of its applications is. */
+    private final List<List<Application>> services = new ArrayList<>();
+
+    private final Fetcher auditor;
+
+    Workload(Cluster cluster) {
+        this.cluster = cluster;
+        auditor = new Fetcher(Library.JAVA, cluster.newClientNode());
+        Scenario scenario = cluster.scenario();
+        List<Application> processors = new ArrayList<>();
+        for (Library library : Library.values()) {
+            String suffix = library == Library.JAVA ? "-j" : "-rd";
+            writers.add(new IdempotentWriter(
+                    "writer" + suffix, library, cluster.newClientNode(), history, EVENTS.get(writers.size())));
+            services.add(List.of(writers.getLast()));
+            services.add(List.of(new LedgerWriter(
+                    "ledger" + suffix,
+                    library,
+                    cluster.newClientNode(),
+                    history,
+                    scenario.transactionTimeout(),
+                    LEDGER)));
+            processors.add(new Processor(
+                    "processor" + suffix,
+                    library,
+                    cluster.newClientNode(),
+                    history,
+                    scenario.transactionTimeout(),
+                    scenario.isClassicGroup(),
+                    EVENTS,
+                    cluster.any(LEDGER)));
+        }
+        services.add(processors);
+        services.add(List.of(new LedgerReader(
+                "reader", cluster.any(List.of(Library.values())), cluster.newClientNode(), history, LEDGER)));
+    }
+
+    private static List<TopicPartition> partitions(String topic, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> new TopicPartition(topic, number))
+                .toList();
+    }
+
+    /** Creates the topics, and starts the applications. The keys are unique, so compaction must keep each committed record. */
+    void start(Operator operator) throws InterruptedException {
+        operator.createTopic("events", EVENTS.size(), Map.of("retention.ms", "-1"));
+        operator.createTopic(
+                "ledger",
+                LEDGER.size(),
+                cluster.scenario().isCompacted()
+                        ? Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.1")
+                        : Map.of("retention.ms", "-1"));
+        applications().forEach(application -> application.start(LONGEST_PAUSE));
+    }
+
+    List<Application> applications() {
+        return services.stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns a function that names an application which the cluster has not served since this call. */
+    Supplier<Optional<String>> unservedFromNow() {
+        List<Long> before = services.stream().map(Workload::successes).toList();
+        return () -> IntStream.range(0, services.size())
+                .filter(i -> successes(services.get(i)) == before.get(i))
+                .mapToObj(i -> services.get(i).toString())
+                .findFirst();
+    }
+
+    private static long successes(List<Application> applications) {
+        return applications.stream().mapToLong(Application::successes).sum();
+    }
+
+    /** Reads all partitions and the group's offsets, and compares them with the history. No transaction may stay open. */
+    void check() throws InterruptedException {
+        long deadline = System.nanoTime() + TO_READ_ALL.toNanos();
+        Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+        for (TopicPartition input : EVENTS) {
+            offsets.put(
+                    input,
+                    auditor.committedOffset(Processor.GROUP, input, deadline)
+                            .orElseThrow(() ->
+                                    new Violation("the offset of " + input + " waits for a transaction for ever")));
+        }
+        Map<TopicPartition, List<Stored>> logs = new LinkedHashMap<>();
+        for (TopicPartition partition :
+                Stream.concat(EVENTS.stream(), LEDGER.stream()).toList()) {
+            logs.put(partition, readAll(partition, deadline));
+        }
+        ExactlyOnce.check(history, logs, offsets);
+    }
+
+    private List<Stored> readAll(TopicPartition partition, long deadline) throws InterruptedException {
+        List<Stored> records = new ArrayList<>();
+        long offset = 0;
+        while (System.nanoTime() < deadline) {
+            Optional<Fetcher.Page> page = auditor.fetch(partition, offset, deadline);
+            if (page.isPresent()) {
+                records.addAll(page.get().records());
+                offset = page.get().next();
+                if (offset >= page.get().highWatermark()) {
+                    return records;
+                }
+            }
+        }
+        throw new Violation("readers of committed records do not get past offset " + offset + " of " + partition);
+    }
+
+    /** The idempotent producers write once more, with the sequence numbers at which they have stopped. */
+    void writeAgain() throws InterruptedException {
+        for (IdempotentWriter writer : writers) {
+            if (!writer.step()) {
+                throw new Violation(writer + " cannot write after a long pause");
+            }
+        }
+    }
+
+    long committedTransactions() {
+        return history.committed();
+    }
+}

@@ -1,0 +1,13 @@
+package io.gokafka.simulation.kafka;
+
+import java.util.List;
+import java.util.Optional;
+
+/** A client's way to the brokers. */
+public interface Dialer {
+    /** The addresses at which a broker may run. */
+    List<String> bootstrapHosts();
+
+    /** Opens a connection; empty when nothing listens at the address. */
+    Optional<Connection> connect(String host);
+}
