@@ -8,13 +8,13 @@ import java.nio.channels.WritableByteChannel;
 
 /** Batches in the heap, which count in a {@link ReadMemory} until they are closed. For one thread at a time. */
 final class CopiedSlice implements LogSlice {
-    private final ReadMemory memory;
+    private final ReadMemory.Pool memory;
     private final int size;
     private LogSlice bytes;
     private long taken;
 
     /** @param bytes whose whole capacity was taken of the memory */
-    CopiedSlice(ByteBuffer bytes, ReadMemory memory) {
+    CopiedSlice(ByteBuffer bytes, ReadMemory.Pool memory) {
         this.bytes = LogSlice.of(bytes);
         this.size = bytes.remaining();
         this.memory = memory;

@@ -1,5 +1,6 @@
 package io.gokafka.storage.rocksdb;
 
+import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One batch for which the {@link ReadMemory} had no room. It is read when its bytes are wanted, and kept if there is room by then. Otherwise it
- * is read again for each piece that is sent. So it cannot be sent once it was deleted or compacted; the client then asks again.
+ * One batch for which the {@link ReadMemory} had no room. It is read when its bytes are wanted, and kept until its last byte is sent.
+ * Without room for that too, it is read again for each piece. It cannot be sent once it was deleted or compacted; the client then asks again.
  *
  * <p>For one thread at a time.
  */
@@ -20,7 +21,7 @@ final class DeferredSlice implements LogSlice {
     private final int size;
     private final Supplier<ByteBuffer> read;
     private final ReadMemory memory;
-    private @Nullable LogSlice kept;
+    private @Nullable ByteBuffer kept;
 
     /** @param read reads the batch, or throws when the log does not have it any more */
     DeferredSlice(int size, Supplier<ByteBuffer> read, ReadMemory memory) {
@@ -36,34 +37,50 @@ final class DeferredSlice implements LogSlice {
 
     @Override
     public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
-        LogSlice whole = kept;
-        if (whole != null) {
-            return whole.transferTo(position, count, target);
-        }
         int from = Math.toIntExact(position);
         int length = (int) Math.min(Math.min(count, PIECE), size - from);
-        return target.write(memory.beyondTheLimit(() -> piece(from, length)));
+        if (kept == null && length > RecordBatch.HEADER_SIZE) { // whoever wants the header alone does not go on
+            tryToKeep();
+        }
+        ByteBuffer whole = kept;
+        int sent = target.write(whole == null ? memory.beyondTheLimit(() -> piece(from, length)) : whole.slice(from, length));
+        if (from + sent == size) {
+            letGo();
+        }
+        return sent;
+    }
+
+    private void tryToKeep() {
+        if (memory.sending().tryTake(size)) {
+            try {
+                kept = read.get();
+            } finally {
+                if (kept == null) {
+                    memory.sending().giveBack(size);
+                }
+            }
+        }
     }
 
     private ByteBuffer piece(int from, int length) {
-        ByteBuffer batch = read.get();
-        if (memory.tryTake(batch.capacity())) {
-            kept = new CopiedSlice(batch, memory);
+        return ByteBuffer.allocate(length).put(read.get().slice(from, length)).flip();
+    }
+
+    private void letGo() {
+        if (kept != null) {
+            kept = null;
+            memory.sending().giveBack(size);
         }
-        return ByteBuffer.allocate(length).put(batch.slice(from, length)).flip();
     }
 
     /** The caller has a budget of its own for these bytes. */
     @Override
     public ByteBuffer toBuffer() {
-        LogSlice whole = kept;
-        return whole == null ? read.get() : whole.toBuffer();
+        return read.get();
     }
 
     @Override
     public void close() {
-        if (kept != null) {
-            kept.close();
-        }
+        letGo();
     }
 }

@@ -43,7 +43,7 @@ final class LogReader {
 
     private LogSlice slice(LogView view, long offset, ReadLimit limit) {
         long from = indexOf(view, offset);
-        ReadMemory memory = database.readMemory();
+        ReadMemory.Pool memory = database.readMemory().copies();
         if (!memory.tryTake(BatchReader.firstCapacity(limit))) {
             return deferred(view, from, limit);
         }

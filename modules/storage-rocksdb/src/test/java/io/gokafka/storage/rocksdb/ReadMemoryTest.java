@@ -29,7 +29,8 @@ class ReadMemoryTest {
 
     private World world;
     private PartitionLog log;
-    private ReadMemory memory;
+    private ReadMemory.Pool memory;
+    private ReadMemory.Pool sending;
 
     @BeforeEach
     void fill() {
@@ -37,7 +38,8 @@ class ReadMemoryTest {
         ReplicaStore store = world.open(World.LOG);
         World.fill(store, 10, 200_000);
         log = store.log();
-        memory = world.storage().database().readMemory();
+        memory = world.storage().database().readMemory().copies();
+        sending = world.storage().database().readMemory().sending();
         assertTrue(memory.tryTake(memory.free() - MEMORY));
     }
 
@@ -56,6 +58,7 @@ class ReadMemoryTest {
 
     @Test
     void readsTogetherKeepNoMoreThanTheMemoryAndEachGetsABatch() throws IOException {
+        assertTrue(sending.tryTake(sending.free()));
         try (LogSlice first = log.read(0, 10, Integer.MAX_VALUE);
                 LogSlice second = log.read(3, 10, Integer.MAX_VALUE);
                 LogSlice batch = log.readEntries(4, 4, 1)) {
@@ -68,13 +71,17 @@ class ReadMemoryTest {
     }
 
     @Test
-    void aBatchThatGotNoMemoryIsKeptWhenThereIsSomeLater() throws IOException {
+    void aBatchThatGotNoMemoryIsKeptOnlyWhileItIsSent() throws IOException {
         assertTrue(memory.tryTake(MEMORY));
-        try (LogSlice slice = log.read(3, 10, Integer.MAX_VALUE)) {
-            memory.giveBack(MEMORY);
-            assertEquals(MEMORY - sent(slice).length, memory.free());
+        long free = sending.free();
+        try (LogSlice slice = log.read(3, 10, Integer.MAX_VALUE);
+                LogSlice batch = log.readEntries(4, 4, 1)) {
+            assertEquals(100, slice.transferTo(0, 100, Channels.newChannel(new ByteArrayOutputStream())));
+            assertEquals(free - slice.size(), sending.free());
+            assertArrayEquals(sent(batch), sent(slice));
+            assertEquals(free, sending.free());
         }
-        assertEquals(MEMORY, memory.free());
+        assertEquals(free, sending.free());
     }
 
     @Test
