@@ -14,6 +14,8 @@ import java.util.function.Consumer;
  * How much of what was read for replicas that are behind may be on its way to one broker, over all groups. A broker that was away is
  * behind in all of them: what the leader of many reads for it as fast as its disk can must not pile up in front of a slower network.
  *
+ * <p>It also adds up what all leaders of the broker keep in memory because their followers lag.
+ *
  * <p><b>Threading.</b> Safe for use by several threads, none of which ever waits: who finds no room is served later, in turn.
  */
 public final class CatchUpBudget {
@@ -62,6 +64,7 @@ public final class CatchUpBudget {
 
     private final int size;
     private final long mostCached;
+    private final AtomicLong inFlight = new AtomicLong();
     private final AtomicLong cached = new AtomicLong();
     private final Map<BrokerId, Peer> peers = new ConcurrentHashMap<>();
 
@@ -70,7 +73,7 @@ public final class CatchUpBudget {
         this(size, Runtime.getRuntime().maxMemory() / 4);
     }
 
-    /** @param mostCached bytes above which the {@link TailCache}s of all groups together keep no committed entries */
+    /** @param mostCached bytes that the {@link TailCache}s of all groups may take together, and as many for entries that wait for their commit */
     CatchUpBudget(int size, long mostCached) {
         this.size = size;
         this.mostCached = mostCached;
@@ -79,6 +82,16 @@ public final class CatchUpBudget {
     /** A {@link TailCache} has grown by so many bytes, or shrunk when they are negative. */
     void cached(long bytes) {
         cached.addAndGet(bytes);
+    }
+
+    /** So many more bytes wait for their commit, or fewer when they are negative. */
+    void inFlight(long bytes) {
+        inFlight.addAndGet(bytes);
+    }
+
+    /** Whether each {@link ByteBudget} has to be small, because too much of all groups waits for its commit. */
+    boolean hasTooMuchInFlight() {
+        return inFlight.get() > mostCached;
     }
 
     /** Whether replicas that lag have to be fed from the disk, because the caches of all groups take too much. */

@@ -75,7 +75,7 @@ public final class RaftReplica implements ReplicaGroup {
         watch = new LeaderWatch(context, group, group.plannedChanges());
         messages = new MessageHandler(group, watch);
         retention = new Retention(context);
-        budget = new ByteBudget(options.settings().maxInFlight());
+        budget = new ByteBudget(options.settings().maxInFlight(), options.catchUp());
         published = current();
         if (published.commit() > 0) {
             mailbox.post(group::opened);
@@ -156,8 +156,12 @@ public final class RaftReplica implements ReplicaGroup {
         }
         int size = batch.sizeInBytes();
         if (!budget.take(size, options.settings().overloadTimeout())) {
-            return Proposal.failed(new ConsensusException.Overloaded("group "
-                    + options.spec().id() + " has " + options.settings().maxInFlight() + " bytes in flight"));
+            return Proposal.failed(
+                    new ConsensusException.Overloaded("group " + options.spec().id() + " has "
+                            + (options.catchUp().hasTooMuchInFlight()
+                                    ? "its part of the broker's"
+                                    : options.settings().maxInFlight())
+                            + " bytes in flight"));
         }
         Proposal proposal = new Proposal(new CompletableFuture<>(), new CompletableFuture<>());
         var _ = proposal.committed().whenComplete((entry, failure) -> budget.giveBack(size));

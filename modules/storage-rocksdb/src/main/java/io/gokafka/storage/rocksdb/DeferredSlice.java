@@ -43,7 +43,8 @@ final class DeferredSlice implements LogSlice {
             tryToKeep();
         }
         ByteBuffer whole = kept;
-        int sent = target.write(whole == null ? memory.beyondTheLimit(() -> piece(from, length)) : whole.slice(from, length));
+        int sent = target.write(
+                whole == null ? memory.beyondTheLimit(() -> piece(from, length)) : whole.slice(from, length));
         if (from + sent == size) {
             letGo();
         }
