@@ -9,6 +9,7 @@ import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
@@ -16,6 +17,7 @@ import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.group.GroupPartitioner;
 import io.gokafka.tck.consensus.Await;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,5 +102,26 @@ final class GroupHandlersTest {
         partition().becomeStale();
 
         assertEquals(Optional.of(ErrorCode.NO_LEADER), failure(new ListGroups()));
+    }
+
+    /** A member would give up its partitions after a refusal. A heartbeat that tells nothing new costs no confirmation. */
+    @Test
+    void aCoordinatorThatWasReplacedAnswersOnlyHeartbeatsThatTellNothingNew() {
+        GroupHeartbeat.Result joined = Await.result(world.send(heartbeat("a", GroupHeartbeat.JOIN, List.of())));
+        List<TopicPartition> assigned = joined.assignment().orElseThrow();
+        int epoch = joined.memberEpoch();
+        partition().becomeStale();
+
+        assertEquals(Optional.empty(), failure(heartbeat("a", epoch, assigned)));
+        assertEquals(
+                Optional.of(ErrorCode.NOT_COORDINATOR), failure(heartbeat("a", epoch, List.of())), "no assignment");
+        assertEquals(
+                Optional.of(ErrorCode.NOT_COORDINATOR), failure(heartbeat("a", epoch + 1, assigned)), "not fenced");
+        assertEquals(Optional.of(ErrorCode.NOT_COORDINATOR), failure(heartbeat("b", epoch, List.of())), "not unknown");
+    }
+
+    private static GroupHeartbeat heartbeat(String member, int epoch, List<TopicPartition> owned) {
+        return new GroupHeartbeat(
+                GROUP, member, epoch, Duration.ofMinutes(1), Optional.of(List.of("t")), Optional.of(owned));
     }
 }
