@@ -1,15 +1,19 @@
 import java.io.IOException;
+import java.io.Reader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +28,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * where its time goes: lead and follow, be written to and read from over both protocols, hand leadership over, stop. So those who
  * start it later find that ready.
  *
+ * <p>The brokers have {@code security=preferred}: they connect to each other by TLS, and take plain clients beside clients with TLS and
+ * a password. So one cache serves plain and secured clusters.
+ *
  * <p>Arguments: the image, and an empty folder. A single file, run by {@code java} with the Kafka clients of the image's plugin.
  */
 final class Rehearsal {
@@ -35,7 +42,7 @@ final class Rehearsal {
     private final Path folder;
     private final List<Broker> brokers = new ArrayList<>();
 
-    private record Broker(String name, String grpc, String kafka, String raft, String http) {}
+    private record Broker(String name, String grpc, String kafka, String raft, String http, String secured) {}
 
     private Rehearsal(Path image, Path folder) {
         this.launcher = image.resolve("bin/gokafka");
@@ -47,10 +54,20 @@ final class Rehearsal {
     }
 
     private void run() throws Exception {
-        List<String> ports = freeAddresses(4 * BROKERS);
+        end(new ProcessBuilder(
+                        launcher.toString(),
+                        "secure",
+                        "init",
+                        "--hosts",
+                        "127.0.0.1",
+                        "--out",
+                        secure("").toString())
+                .inheritIO()
+                .start());
+        Iterator<String> ports = freeAddresses(5 * BROKERS).iterator();
         for (int i = 0; i < BROKERS; i++) {
-            brokers.add(new Broker(
-                    "node" + (i + 1), ports.get(4 * i), ports.get(4 * i + 1), ports.get(4 * i + 2), ports.get(4 * i + 3)));
+            brokers.add(
+                    new Broker("node" + (i + 1), ports.next(), ports.next(), ports.next(), ports.next(), ports.next()));
         }
         List<Process> running = new ArrayList<>();
         try {
@@ -97,6 +114,28 @@ final class Rehearsal {
         consume(first.kafka());
         command("consume", "--topic", "rehearsal", "--group", "grpc", "--from", "beginning", "--max-messages", "3");
         command("topics", "describe", "rehearsal");
+        logIn(first);
+    }
+
+    /** TLS with a password: over gRPC, and by SCRAM at the Kafka listener. */
+    private void logIn(Broker broker) throws Exception {
+        Path file = secure("client.properties");
+        command("produce", "--topic", "rehearsal", "--partition", "0", "over TLS", "--command-config", file.toString());
+        Properties config = new Properties();
+        try (Reader text = Files.newBufferedReader(file)) {
+            config.load(text);
+        }
+        config.put("bootstrap.servers", broker.secured());
+        try (KafkaProducer<byte[], byte[]> producer =
+                new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>("rehearsal", 0, null, new byte[100]))
+                    .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        }
+    }
+
+    /** A file that {@code secure init} makes. */
+    private Path secure(String name) {
+        return folder.resolve("secure").resolve(name);
     }
 
     private static void produce(String bootstrap) {
@@ -149,6 +188,12 @@ final class Rehearsal {
                 broker.raft(),
                 "--http-addr",
                 broker.http(),
+                "--config",
+                secure("broker.properties").toString(),
+                "--set",
+                "security=preferred",
+                "--set",
+                "kafka-listeners=sasl_ssl://" + broker.secured(),
                 "--data-dir",
                 folder.resolve(broker.name()).toString()));
         command.addAll(further);
@@ -163,7 +208,8 @@ final class Rehearsal {
                         Stream.of(launcher.toString()),
                         Stream.concat(
                                 Stream.of(arguments),
-                                Stream.of("--bootstrap-server", brokers.getFirst().grpc())))
+                                Stream.of(
+                                        "--bootstrap-server", brokers.getFirst().grpc())))
                 .toList();
         end(new ProcessBuilder(command).inheritIO().start());
     }
@@ -175,8 +221,8 @@ final class Rehearsal {
     }
 
     private static void awaitReady(Broker broker) throws InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create("http://" + broker.http() + "/health/ready")).build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + broker.http() + "/health/ready"))
+                .build();
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         try (HttpClient client = HttpClient.newHttpClient()) {
             while (System.nanoTime() < deadline) {

@@ -1,11 +1,14 @@
 package io.gokafka.api.tls;
 
+import io.gokafka.api.request.RequestException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.GatheringByteChannel;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -24,12 +27,19 @@ import javax.net.ssl.SSLSession;
 public final class TlsChannel implements ByteChannel, GatheringByteChannel {
     private final ByteChannel channel;
     private final SSLEngine engine;
+    private final CryptoThreads threads;
     private final TlsWriter writer;
     private final TlsReader reader;
     private final ReentrantLock reading = new ReentrantLock();
 
-    /** Makes one; nothing is sent yet. */
+    /** Makes one whose handshake computes on {@link CryptoThreads#CLIENT_HANDSHAKES}; nothing is sent yet. */
     public TlsChannel(ByteChannel channel, SSLEngine engine) {
+        this(channel, engine, CryptoThreads.CLIENT_HANDSHAKES);
+    }
+
+    /** Makes one whose handshake computes on the given threads; nothing is sent yet. */
+    public TlsChannel(ByteChannel channel, SSLEngine engine, CryptoThreads threads) {
+        this.threads = threads;
         this.channel = channel;
         this.engine = engine;
         writer = new TlsWriter(engine, channel);
@@ -40,14 +50,19 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
      * Shakes hands. It has no time limit: the caller closes the channel when the peer is too slow.
      *
      * @throws SSLException when one side refuses the other; the peer is told why
+     * @throws IOException also when too many handshakes wait for the {@link CryptoThreads}
      */
     public SSLSession handshake() throws IOException {
         reading.lock();
         try {
-            engine.beginHandshake();
+            if (engine.getUseClientMode()) {
+                compute(engine::beginHandshake); // a client makes its keys here
+            } else {
+                engine.beginHandshake();
+            }
             while (true) {
                 switch (engine.getHandshakeStatus()) {
-                    case NEED_TASK -> reader.runTasks();
+                    case NEED_TASK -> compute(reader::runTasks);
                     case NEED_WRAP -> writer.flush();
                     case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> reader.readHandshake();
                     case FINISHED, NOT_HANDSHAKING -> {
@@ -61,6 +76,33 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
             throw e;
         } finally {
             endReading();
+        }
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** Runs a step that takes CPU time. The step is left out when the channel was closed while the step waited. */
+    private void compute(Step step) throws IOException {
+        Optional<IOException> failure;
+        try {
+            failure = threads.call(() -> {
+                try {
+                    if (!channel.isOpen()) {
+                        throw new ClosedChannelException();
+                    }
+                    step.run();
+                    return Optional.empty();
+                } catch (IOException e) {
+                    return Optional.of(e);
+                }
+            });
+        } catch (RequestException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        if (failure.isPresent()) {
+            throw failure.get();
         }
     }
 

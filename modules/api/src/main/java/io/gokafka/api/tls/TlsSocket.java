@@ -61,7 +61,12 @@ public class TlsSocket extends Socket {
 
     /** As {@link TlsChannel#handshake}. */
     public final SSLSession handshake(SSLEngine engine) throws IOException {
-        TlsChannel channel = new TlsChannel(new Streams(plain(), super.getOutputStream()), engine);
+        return handshake(engine, CryptoThreads.CLIENT_HANDSHAKES);
+    }
+
+    /** As {@link TlsChannel#handshake}, computed on the given threads. */
+    public final SSLSession handshake(SSLEngine engine, CryptoThreads threads) throws IOException {
+        TlsChannel channel = new TlsChannel(new Streams(plain(), super.getOutputStream()), engine, threads);
         tls = channel;
         return channel.handshake();
     }
@@ -79,13 +84,13 @@ public class TlsSocket extends Socket {
     }
 
     @Override
-    public final InputStream getInputStream() throws IOException {
+    public InputStream getInputStream() throws IOException {
         TlsChannel channel = tls;
         return channel == null ? plain() : Channels.newInputStream(channel);
     }
 
     @Override
-    public final OutputStream getOutputStream() throws IOException {
+    public OutputStream getOutputStream() throws IOException {
         TlsChannel channel = tls;
         return channel == null ? super.getOutputStream() : Channels.newOutputStream(channel);
     }

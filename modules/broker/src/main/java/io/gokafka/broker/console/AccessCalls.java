@@ -10,6 +10,7 @@ import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.api.tls.CryptoThreads;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -57,9 +58,10 @@ final class AccessCalls {
     }
 
     private static Object setPassword(Call call, String user, boolean exists) {
+        String password = call.fields().required("password");
         call.ask(new AlterUser(
                 user,
-                ScramCredential.allOf(call.fields().required("password"), new SecureRandom()),
+                CryptoThreads.PASSWORDS.call(() -> ScramCredential.allOf(password, new SecureRandom())),
                 List.of(),
                 Optional.of(exists)));
         return Call.DONE;

@@ -3,9 +3,11 @@ package io.gokafka.broker.security.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.security.Session;
+import io.gokafka.api.tls.CryptoThreads;
 import io.gokafka.broker.metadata.ClusterImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
 public final class Users {
     private final Map<String, List<ScramCredential>> initial;
     private final Supplier<ClusterImage> image;
+    private final CheckedPasswords checked = new CheckedPasswords();
 
     /** Takes the initial users, and where the others are. */
     public Users(Map<String, List<ScramCredential>> initial, Supplier<ClusterImage> image) {
@@ -101,12 +104,22 @@ public final class Users {
      * The credential that a password fits. All mechanisms are tried, so that the time does not tell which ones the user has.
      *
      * @throws Refusal when there is none
+     * @throws RequestException when too many passwords wait to be checked
      */
     ScramCredential check(String name, String password) {
-        List<ScramCredential> fitting = Arrays.stream(ScramMechanism.values())
-                .map(mechanism -> toCheck(name, mechanism))
-                .filter(each -> each.isOf(password))
-                .toList();
+        // A remembered password waits in the queue, too. An answer ahead of the queue would let guesses go without
+        // their hashing.
+        return CryptoThreads.PASSWORDS.call(() -> {
+            List<ScramCredential> all = Arrays.stream(ScramMechanism.values())
+                    .map(mechanism -> toCheck(name, mechanism))
+                    .toList();
+            return checked.fitting(all, password, () -> hashAndCompare(name, password, all));
+        });
+    }
+
+    private ScramCredential hashAndCompare(String name, String password, List<ScramCredential> all) {
+        List<ScramCredential> fitting =
+                all.stream().filter(each -> each.isOf(password)).toList();
         if (fitting.isEmpty()) {
             throw wrong(name);
         }

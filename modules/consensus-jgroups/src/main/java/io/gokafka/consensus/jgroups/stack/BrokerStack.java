@@ -57,7 +57,7 @@ final class BrokerStack {
 
     /** @throws UnknownHostException when the name to listen on has no address */
     static QuietTcp transport(HostPort bind, JGroupsSettings settings) throws UnknownHostException {
-        QuietTcp tcp = new QuietTcp(settings.raft().maxMessage() + 2 * HEADERS);
+        QuietTcp tcp = new QuietTcp(settings.raft().maxMessage() + 2 * HEADERS, new PeerSockets(settings.security()));
         tcp.setBindAddr(InetAddress.getByName(bind.host()));
         tcp.setBindPort(bind.port());
         tcp.setPortRange(0);
@@ -69,7 +69,6 @@ final class BrokerStack {
         tcp.enableSuspectEvents(true);
         tcp.setTimeServiceInterval(500);
         tcp.setBufferedInputStreamSize(READ_AT_ONCE);
-        tcp.setSocketFactory(new PeerSockets(settings.security()));
         return tcp;
     }
 }

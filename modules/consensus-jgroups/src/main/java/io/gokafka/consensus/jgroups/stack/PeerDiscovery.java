@@ -84,8 +84,27 @@ final class PeerDiscovery extends TCPPING {
         clearDynamicHostList(); // the inherited list keeps each address that a peer ever had
         super.findMembers(members, initialDiscovery, responses);
         if (initialDiscovery) {
-            var _ = timer.schedule(responses::done, FIRST_LOOK_MS, TimeUnit.MILLISECONDS);
+            endFirstLook(responses, System.nanoTime() + PeerHandshakes.ALLOWANCE.toNanos(), tcp.connectsByTls());
         }
+    }
+
+    /**
+     * Ends the first look after {@link #FIRST_LOOK_MS}. A TLS handshake prolongs the look, so that the peer has that time after its
+     * handshake. Otherwise this broker would form a view of its own, which must be merged later.
+     *
+     * @param latest the {@link System#nanoTime} from which the look is not prolonged
+     * @param wasShakingHands whether a handshake may have been under way since the previous check
+     */
+    private void endFirstLook(Responses responses, long latest, boolean wasShakingHands) {
+        Runnable check = () -> {
+            boolean isShakingHands = tcp.handshakes().isAnyUnderWay();
+            if ((isShakingHands || wasShakingHands) && System.nanoTime() - latest < 0) {
+                endFirstLook(responses, latest, isShakingHands);
+            } else {
+                responses.done();
+            }
+        };
+        var _ = timer.schedule(check, FIRST_LOOK_MS, TimeUnit.MILLISECONDS);
     }
 
     private Set<BrokerId> present() {

@@ -2,6 +2,7 @@ package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.security.Security;
+import io.gokafka.api.tls.CryptoThreads;
 import io.gokafka.api.tls.TlsSocket;
 import java.io.IOException;
 import java.net.SocketAddress;
@@ -67,7 +68,7 @@ final class PeerListener extends TlsSocket.Server {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(PeerSockets.HANDSHAKE_MILLIS);
             if (socket.beginsWithTls() && security.tls().isPresent()) {
-                socket.handshake(security.tls().get().acceptBroker());
+                socket.handshake(security.tls().get().acceptBroker(), CryptoThreads.BROKER_HANDSHAKES);
             } else if (security.isRequired()) {
                 security.refused(
                         socket.remote(),

@@ -1,15 +1,9 @@
 package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.api.security.Security;
-import io.gokafka.api.security.Tls;
-import io.gokafka.api.tls.TlsSocket;
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketAddress;
-import java.util.Optional;
-import javax.net.ssl.SSLException;
 import org.jgroups.util.DefaultSocketFactory;
 
 /**
@@ -22,6 +16,7 @@ final class PeerSockets extends DefaultSocketFactory {
     static final int HANDSHAKE_MILLIS = 5000;
 
     private final Security security;
+    private final PeerHandshakes handshakes = new PeerHandshakes();
 
     PeerSockets(Security security) {
         this.security = security;
@@ -34,28 +29,16 @@ final class PeerSockets extends DefaultSocketFactory {
 
     @Override
     public Socket createSocket(String service) throws IOException {
-        Optional<Tls> tls = security.tls().filter(_ -> security.mode().connectsByTls());
-        return tls.isPresent() ? new Outgoing(tls.get()) : super.createSocket(service);
+        return connectsByTls()
+                ? new OutgoingTlsSocket(security, security.tls().orElseThrow(), handshakes)
+                : super.createSocket(service);
     }
 
-    private final class Outgoing extends TlsSocket {
-        private final Tls tls;
+    boolean connectsByTls() {
+        return security.tls().isPresent() && security.mode().connectsByTls();
+    }
 
-        Outgoing(Tls tls) {
-            this.tls = tls;
-        }
-
-        @Override
-        public void connect(SocketAddress peer, int timeoutMillis) throws IOException {
-            super.connect(peer, timeoutMillis);
-            setSoTimeout(HANDSHAKE_MILLIS);
-            try {
-                handshake(tls.connectToBroker());
-            } catch (SSLException | EOFException e) {
-                security.handshakeFailed(remote(), e);
-                throw e;
-            }
-            setSoTimeout(0);
-        }
+    PeerHandshakes handshakes() {
+        return handshakes;
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import org.jgroups.Address;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.blocks.cs.BaseServer;
+import org.jgroups.blocks.cs.Connection;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCP;
 import org.jgroups.stack.IpAddress;
@@ -25,10 +26,13 @@ final class QuietTcp extends TCP {
     private static final int TAKEN_AT_ONCE = 16;
 
     private final int maxBundle;
+    private final PeerSockets sockets;
     private final PeerBundler peers = new PeerBundler();
 
     /** @param maxBundle bytes of what is sent at once, at most, unless a single message is larger */
-    QuietTcp(int maxBundle) {
+    QuietTcp(int maxBundle, PeerSockets sockets) {
+        this.sockets = sockets;
+        setSocketFactory(sockets);
         this.maxBundle = maxBundle;
         setId(ID_OF_TCP);
         setThreadFactory(new PeerThreads());
@@ -69,6 +73,55 @@ final class QuietTcp extends TCP {
     @Override
     public synchronized void start() throws Exception {
         super.start();
+    }
+
+    /**
+     * JGroups suspects a member whose connection broke, and gives the member {@code verify-timeout} to answer. A TLS handshake may take
+     * longer than that, so the new connection is made first.
+     */
+    @Override
+    public void connectionClosed(Connection broken) {
+        if (sockets.connectsByTls()
+                && !broken.isClosedGracefully()
+                && broken.peerAddress() instanceof IpAddress peer
+                && isMember(peer)) {
+            Thread.ofVirtual().name("peer-reconnect").start(() -> {
+                reconnect(peer);
+                super.connectionClosed(broken);
+            });
+        } else {
+            super.connectionClosed(broken);
+        }
+    }
+
+    private boolean isMember(IpAddress peer) {
+        Address member = logical_addr_cache.getByValue(peer);
+        return member != null && members.contains(member);
+    }
+
+    private void reconnect(IpAddress peer) {
+        BaseServer server = srv;
+        if (server == null || !server.running()) {
+            return;
+        }
+        try {
+            Connection connection = server.getConnection(peer);
+            if (server.running()) {
+                sockets.handshakes().allowFor(peer.getSocketAddress());
+            } else {
+                server.closeConnection(connection, false);
+            }
+        } catch (Exception e) {
+            log.debug("%s cannot be reached again: %s", peer, e);
+        }
+    }
+
+    boolean connectsByTls() {
+        return sockets.connectsByTls();
+    }
+
+    PeerHandshakes handshakes() {
+        return sockets.handshakes();
     }
 
     ElectionRate electionRate() {

@@ -72,7 +72,7 @@ final class ChannelSlot {
                 .eventLoopGroup(threads.sockets())
                 .channelType(NioSocketChannel.class)
                 .executor(threads.answers())
-                .offloadExecutor(threads.answers())
+                .offloadExecutor(settings.security().isPresent() ? threads.handshakes() : threads.answers())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         settings.connectTimeout().toMillis())
                 .withOption(ChannelOption.TCP_NODELAY, true)

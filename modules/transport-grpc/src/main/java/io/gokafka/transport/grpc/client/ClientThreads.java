@@ -18,6 +18,8 @@ final class ClientThreads implements AutoCloseable {
     private final EventLoopGroup sockets = new MultiThreadIoEventLoopGroup(
             SOCKET_THREADS, new DefaultThreadFactory("grpc-client", true), NioIoHandler.newFactory());
     private final ExecutorService answers = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService handshakes = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("grpc-client-handshake-", 0).factory());
     private volatile boolean closing;
 
     EventLoopGroup sockets() {
@@ -26,6 +28,14 @@ final class ClientThreads implements AutoCloseable {
 
     ExecutorService answers() {
         return answers;
+    }
+
+    /**
+     * Platform threads for TLS handshakes, about one for each broker that is being connected to. gRPC also looks names up on them, which
+     * may block, so they cannot be shared with the handshakes of a listener.
+     */
+    ExecutorService handshakes() {
+        return handshakes;
     }
 
     /** No connections are made any more. */
@@ -41,5 +51,6 @@ final class ClientThreads implements AutoCloseable {
     public void close() {
         sockets.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
         answers.shutdown();
+        handshakes.shutdown();
     }
 }

@@ -1,6 +1,7 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.security.Security;
+import io.gokafka.api.tls.CryptoThreads;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
@@ -45,7 +46,7 @@ final class Handshakes extends ServerTransportFilter {
         SSLEngine engine = security.tls().orElseThrow().acceptClient();
         engine.setWantClientAuth(true);
         engine.setHandshakeApplicationProtocolSelector((_, offered) -> offered.contains("h2") ? "h2" : "");
-        SslHandler tls = new SslHandler(engine);
+        SslHandler tls = new SslHandler(engine, CryptoThreads.CLIENT_HANDSHAKES);
         ChannelHandler quiet = new Quiet();
         String remote = Callers.text(channel.remoteAddress());
         tls.handshakeFuture().addListener(done -> {

@@ -1,0 +1,155 @@
+package io.gokafka.consensus.jgroups.stack;
+
+import io.gokafka.api.security.Security;
+import io.gokafka.api.security.Tls;
+import io.gokafka.api.tls.CryptoThreads;
+import io.gokafka.api.tls.TlsSocket;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.SocketAddress;
+import java.net.SocketException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.SSLException;
+import org.jgroups.util.Util;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A TLS connection to a peer, whose handshake runs in the background. JGroups connects under its lock for the peer, and often on the one
+ * thread that sends heartbeats to all peers. A frozen peer takes the connection and does not answer, so a handshake in {@link #connect}
+ * would make this broker silent to the healthy peers.
+ *
+ * <p>Bytes that are written during the handshake are kept, as the kernel keeps them for a plain socket. They are sent only after the
+ * peer's certificate was accepted. A failed handshake closes the socket.
+ *
+ * <p><b>Threading.</b> One thread may read while another writes. Any thread may close.
+ */
+final class OutgoingTlsSocket extends TlsSocket {
+    /** A writer of more bytes waits for the handshake. */
+    static final int MOST_KEPT = 1 << 20;
+
+    private final Security security;
+    private final Tls tls;
+    private final PeerHandshakes handshakes;
+    private final CompletableFuture<InputStream> decrypted = new CompletableFuture<>();
+
+    /** Completes when the kept bytes have been sent. */
+    private final CompletableFuture<OutputStream> encrypted = new CompletableFuture<>();
+
+    private final ReentrantLock keeping = new ReentrantLock();
+
+    /** Null after the handshake. Guarded by {@link #keeping}. */
+    private @Nullable ByteArrayOutputStream kept = new ByteArrayOutputStream();
+
+    OutgoingTlsSocket(Security security, Tls tls, PeerHandshakes handshakes) {
+        this.security = security;
+        this.tls = tls;
+        this.handshakes = handshakes;
+    }
+
+    @Override
+    public void connect(SocketAddress peer, int timeoutMillis) throws IOException {
+        super.connect(peer, timeoutMillis);
+        handshakes.add(peer, decrypted);
+        Thread.ofVirtual().name("peer-handshake").start(() -> {
+            try {
+                shakeHands();
+                sendKept();
+            } catch (IOException | RuntimeException e) {
+                decrypted.completeExceptionally(e);
+                encrypted.completeExceptionally(e);
+                Util.close(this);
+            }
+        });
+    }
+
+    private void shakeHands() throws IOException {
+        setSoTimeout(PeerSockets.HANDSHAKE_MILLIS);
+        try {
+            handshake(tls.connectToBroker(), CryptoThreads.BROKER_HANDSHAKES);
+        } catch (SSLException | EOFException e) {
+            security.handshakeFailed(remote(), e);
+            throw e;
+        }
+        setSoTimeout(0);
+        decrypted.complete(super.getInputStream());
+    }
+
+    private void sendKept() throws IOException {
+        OutputStream out = super.getOutputStream();
+        ByteArrayOutputStream early;
+        keeping.lock();
+        try {
+            early = kept;
+            kept = null;
+        } finally {
+            keeping.unlock();
+        }
+        if (early != null) {
+            early.writeTo(out);
+        }
+        encrypted.complete(out);
+    }
+
+    /** Keeps bytes until the handshake ends; false when the handshake is over or there is no room. */
+    private boolean keep(byte[] bytes, int offset, int length) {
+        keeping.lock();
+        try {
+            if (kept == null || length > MOST_KEPT - kept.size()) {
+                return false;
+            }
+            kept.write(bytes, offset, length);
+            return true;
+        } finally {
+            keeping.unlock();
+        }
+    }
+
+    /** JGroups takes a {@link SocketException} for the ordinary end of a connection, and logs other failures. */
+    private static <T> T await(CompletableFuture<T> stream) throws SocketException {
+        try {
+            return stream.get();
+        } catch (ExecutionException e) {
+            throw new SocketException("the TLS handshake failed", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SocketException("interrupted during the TLS handshake", e);
+        }
+    }
+
+    @Override
+    public InputStream getInputStream() {
+        return new InputStream() {
+            @Override
+            public int read() throws IOException {
+                return await(decrypted).read();
+            }
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                return await(decrypted).read(bytes, offset, length);
+            }
+        };
+    }
+
+    @Override
+    public OutputStream getOutputStream() {
+        return new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                if (encrypted.isDone() || !keep(bytes, offset, length)) {
+                    await(encrypted).write(bytes, offset, length);
+                }
+            }
+        };
+    }
+}

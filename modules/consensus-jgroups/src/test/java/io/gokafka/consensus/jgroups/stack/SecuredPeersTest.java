@@ -1,0 +1,194 @@
+package io.gokafka.consensus.jgroups.stack;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.AddressLimit;
+import io.gokafka.api.security.Quotas;
+import io.gokafka.api.security.Rights;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.api.security.Tls;
+import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.consensus.jgroups.JGroupsSettings;
+import io.gokafka.tck.consensus.Await;
+import io.gokafka.tck.consensus.TestCluster;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.X509TrustManager;
+import org.jgroups.JChannel;
+import org.jgroups.protocols.FD_ALL3;
+import org.jgroups.util.DefaultSocketFactory;
+import org.jgroups.util.SocketFactory;
+import org.jgroups.util.Util;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Brokers with TLS, whose handshakes take longer than JGroups waits for an answer. */
+@Timeout(60)
+class SecuredPeersTest {
+    /** What a handshake takes in a new JVM: more than {@code verify-timeout} and more than the first look for peers. */
+    private static final Duration COLD = Duration.ofMillis(300);
+
+    private static final List<KeyStore.PrivateKeyEntry> IDENTITY = new ArrayList<>();
+
+    private final HostPort first = TestCluster.freeAddress();
+    private final HostPort second = TestCluster.freeAddress();
+    private final List<JChannel> channels = new ArrayList<>();
+    private final List<Socket> connected = new CopyOnWriteArrayList<>();
+    private final AtomicInteger accepted = new AtomicInteger();
+    private final AtomicBoolean ranOnCarrier = new AtomicBoolean();
+    private volatile Duration handshake = Duration.ZERO;
+
+    @BeforeAll
+    static void makeCertificate(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("broker.p12");
+        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
+        command.addAll(List.of("-genkeypair -alias own -keyalg EC -dname CN=broker -storepass secret".split(" ")));
+        command.addAll(List.of("-keystore", file.toString()));
+        assertEquals(0, new ProcessBuilder(command).start().waitFor());
+        char[] password = "secret".toCharArray();
+        IDENTITY.add((KeyStore.PrivateKeyEntry) KeyStore.getInstance(file.toFile(), password)
+                .getEntry("own", new KeyStore.PasswordProtection(password)));
+    }
+
+    @AfterEach
+    void close() {
+        channels.forEach(JChannel::close);
+    }
+
+    @Test
+    void frozenPeerDoesNotHoldTheThreadThatConnects() throws Exception {
+        try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket socket = new PeerSockets(security()).createSocket("test")) {
+            socket.connect(frozen.getLocalSocketAddress(), 1000);
+            socket.getOutputStream().write(new byte[OutgoingTlsSocket.MOST_KEPT]);
+            frozen.accept().close();
+            assertThrows(SocketException.class, () -> socket.getInputStream().read());
+            assertThrows(SocketException.class, () -> socket.getOutputStream().write(1));
+        }
+    }
+
+    @Test
+    void startingBrokerJoinsItsPeerInsteadOfFormingAViewOfItsOwn() throws Exception {
+        join("a", first, "b", second);
+        warmUp();
+        handshake = COLD;
+        assertEquals(2, join("b", second, "a", first).getView().size());
+    }
+
+    @Test
+    void memberStaysWhileItsBrokenConnectionIsMadeAgain() throws Exception {
+        JChannel a = join("a", first, "b", second);
+        join("b", second, "a", first);
+        Await.until("a sees b", () -> a.getView().size() == 2);
+        long view = a.getView().getViewId().getId();
+        int before = accepted.get();
+        handshake = COLD;
+        connected.forEach(Util::close);
+        Await.until("the connection is made again", () -> accepted.get() > before);
+        FD_ALL3 heartbeats = a.getProtocolStack().findProtocol(FD_ALL3.class);
+        int heard = heartbeats.getHeartbeatsReceived();
+        Await.until(
+                "a hears b for longer than the allowance, or has dropped b",
+                () -> heartbeats.getHeartbeatsReceived() > heard + 3
+                        || a.getView().getViewId().getId() != view);
+        assertEquals(view, a.getView().getViewId().getId());
+        assertFalse(ranOnCarrier.get(), "a certificate was checked on a virtual thread");
+    }
+
+    /** Loads the classes of a handshake, which takes a busy machine longer than any limit. */
+    private void warmUp() throws IOException {
+        try (Socket socket = new PeerSockets(security()).createSocket("test")) {
+            socket.connect(first.toSocketAddress(), 1000);
+            socket.getOutputStream().write(new byte[64]); // not the greeting of JGroups, so the peer closes
+            assertTrue(socket.getInputStream().read() < 0);
+        }
+    }
+
+    private JChannel join(String name, HostPort address, String peer, HostPort peerAddress) throws Exception {
+        QuietLogs.apply();
+        JGroupsSettings settings = JGroupsSettings.of(Settings.defaults(), security());
+        QuietTcp tcp = BrokerStack.transport(address, settings);
+        tcp.setSocketFactory(remembering(tcp.getSocketFactory()));
+        OwnAddress own =
+                new OwnAddress(tcp.getBindAddr(), Optional.empty(), Resolver.SYSTEM, System::nanoTime, _ -> {});
+        AddressBook book = new AddressBook(own, Resolver.SYSTEM, System::nanoTime, Runnable::run);
+        book.peers(Map.of(new BrokerId(peer), peerAddress));
+        book.lookUpFirst();
+        BrokerId self = new BrokerId(name);
+        JChannel channel = new JChannel(BrokerStack.protocols(tcp, new PeerDiscovery(self, book, tcp), settings));
+        channels.add(channel);
+        channel.addAddressGenerator(() -> RaftIds.newAddress(self));
+        return channel.connect("test");
+    }
+
+    private SocketFactory remembering(SocketFactory sockets) {
+        return new DefaultSocketFactory() {
+            @Override
+            public ServerSocket createServerSocket(String service) throws IOException {
+                return sockets.createServerSocket(service);
+            }
+
+            @Override
+            public Socket createSocket(String service) throws IOException {
+                Socket socket = sockets.createSocket(service);
+                connected.add(socket);
+                return socket;
+            }
+        };
+    }
+
+    private Security security() {
+        SSLContext context = TlsContexts.of(Optional.of(IDENTITY.getFirst()), new SlowTrust());
+        return new Security(
+                SecurityMode.REQUIRED,
+                Optional.of(new Tls(context, context)),
+                Optional.empty(),
+                Rights.ALL,
+                Quotas.NONE,
+                AddressLimit.NONE);
+    }
+
+    private final class SlowTrust implements X509TrustManager {
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) {
+            ranOnCarrier.compareAndSet(false, Thread.currentThread().isVirtual());
+            Util.sleep(handshake.toMillis());
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) {
+            ranOnCarrier.compareAndSet(false, Thread.currentThread().isVirtual());
+            accepted.incrementAndGet();
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+}
