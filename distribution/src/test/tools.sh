@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs what tests need and Maven does not bring: kcat (Debian) and KafkaJS (npm) for the tests with Kafka clients; ip, tc, nft
+# Installs what tests need and Maven does not bring: kcat, confluent-kafka for Python (Debian) and KafkaJS (npm) for the tests with Kafka clients; ip, tc, nft
 # and cc (Debian) for the fault harness; Chromium and Prometheus (Debian), playwright-core and axe-core (npm) for the console and the metrics.
 # What cannot be installed is said, and its tests are skipped then; with CI=true
 # those with Kafka clients fail.
@@ -13,6 +13,8 @@ install() { # PACKAGE...
 }
 
 command -v kcat >/dev/null || install kcat || echo "NOT INSTALLED: kcat. Tests of librdkafka need it." >&2
+/usr/bin/python3 -c 'import confluent_kafka' 2>/dev/null || install python3-confluent-kafka ||
+  echo "NOT INSTALLED: python3-confluent-kafka. The fault harness goes without its producers on librdkafka." >&2
 command -v npm >/dev/null || install nodejs npm || echo "NOT INSTALLED: node, npm. Tests of KafkaJS need them." >&2
 command -v ip >/dev/null && command -v nft >/dev/null || install iproute2 nftables ||
   echo "NOT INSTALLED: iproute2, nftables. The fault harness goes without network namespaces." >&2

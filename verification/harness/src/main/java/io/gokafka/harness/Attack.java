@@ -20,6 +20,7 @@ import io.gokafka.harness.workload.Addresses;
 import io.gokafka.harness.workload.Changelog;
 import io.gokafka.harness.workload.ChangelogWorkload;
 import io.gokafka.harness.workload.Ledger;
+import io.gokafka.harness.workload.Librdkafka;
 import io.gokafka.harness.workload.Run;
 import io.gokafka.harness.workload.WorkloadPlan;
 import io.gokafka.harness.workload.WorkloadSettings;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -54,14 +56,16 @@ final class Attack {
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
     private final Options options;
+    private final Setup setup;
     private final long seed;
     private final Consumer<String> progress;
     private final History history = new History();
     private final Evidence evidence;
 
-    Attack(Options options, List<Fault> faults, long seed, Consumer<String> progress) {
+    Attack(Options options, Setup setup, List<Fault> faults, long seed, Consumer<String> progress) {
         this.progress = progress;
         this.options = options;
+        this.setup = setup;
         this.seed = seed;
         Schedule schedule = options.isPipeline()
                 ? new Schedule(List.of()) // each round draws its own
@@ -76,18 +80,20 @@ final class Attack {
         try (Watchdog _ = Watchdog.of("seed " + seed, options.duration.plus(PATIENCE), evidence::writeUnended);
                 Network network = environment.network()) {
             progress.accept("attack: seed " + seed + ", faults for " + options.duration.toSeconds() + " s, "
-                    + network.name() + environment.why() + storageLimits());
+                    + setup.flags() + ", " + network.name() + environment.why() + storageLimits());
             Layout layout = environment.layout(
-                    evidence.folder(), number -> options.storage().isInRocksDb(number, seed));
-            if (options.tls) {
+                    evidence.folder(), number -> options.storage().isInRocksDb(number, seed), setup, settings());
+            if (setup.tls()) {
                 Credentials.secure(layout);
+            } else {
+                Credentials.plain();
             }
             try (Cluster cluster = new Cluster(layout, network)) {
-                cluster.begin(options.brokers);
+                cluster.begin(setup.brokers());
 
                 try (Scout scout = new Scout(cluster)) {
                     Links links = new Links(network);
-                    int victim = World.victim(options.brokers, new Random(seed));
+                    int victim = World.victim(setup.brokers(), new Random(seed));
                     World world = new World(
                             cluster,
                             links,
@@ -98,10 +104,29 @@ final class Attack {
                             what -> history.add(new Event.Fault(history.now(), "faults", what)));
                     return options.isPipeline()
                             ? new PipelineAttack(options, evidence, world, progress).run(environment.root())
-                            : attack(world, createTopics(cluster));
+                            : attack(world, createTopics(cluster), librdkafka(environment));
                 }
             }
         }
+    }
+
+    /** Connect and Streams ask for longer transactions than the clients' workload. */
+    private List<String> settings() {
+        return options.isPipeline()
+                ? List.of()
+                : List.of("transaction-max-timeout=" + Ledger.TRANSACTION_TIMEOUT.toSeconds() + "s");
+    }
+
+    /** @throws IllegalStateException when it is missing, and {@code CI=true} */
+    private Optional<Librdkafka.Program> librdkafka(Environment environment) {
+        Optional<Librdkafka.Program> program = Librdkafka.find(environment.root(), evidence.folder());
+        if (program.isEmpty()) {
+            if ("true".equals(System.getenv("CI"))) {
+                throw new IllegalStateException(Librdkafka.MISSING);
+            }
+            progress.accept("attack: SKIPPED: the producers on librdkafka, as " + Librdkafka.MISSING);
+        }
+        return program;
     }
 
     private String storageLimits() {
@@ -109,13 +134,19 @@ final class Attack {
         return limits.isEmpty() ? "" : ", " + limits;
     }
 
-    private Outcome attack(World world, List<TopicPartition> partitions) throws IOException, InterruptedException {
+    private Outcome attack(World world, List<TopicPartition> partitions, Optional<Librdkafka.Program> librdkafka)
+            throws IOException, InterruptedException {
+        if (evidence.schedule().items().stream().anyMatch(item -> item.fault().isPlanned())) {
+            world.ensureSpareBroker(); // under load its start could take all the time that the moves have
+            world.cluster().nodes().forEach(world.cluster()::awaitReady);
+        }
         Run run = new Run(addresses(world.cluster()), history, SHORTENED);
-        Driver driver = new Driver(world);
+        Driver driver =
+                new Driver(world, begins -> history.add(new Event.Disturbance(history.now(), "faults", begins)));
         Changelog changelog = new Changelog();
         Aftermath aftermath = new Aftermath(seed, world, driver, run, partitions, new Compacted(changelog));
         try {
-            attack(run, driver, aftermath, changelog, partitions);
+            attack(run, driver, aftermath, changelog, partitions, librdkafka);
             return aftermath.judge(evidence, options.equalWithin);
         } catch (IOException | RuntimeException e) {
             return aftermath.unjudged(evidence, e); // else what was seen until then would be lost
@@ -123,7 +154,12 @@ final class Attack {
     }
 
     private void attack(
-            Run run, Driver driver, Aftermath aftermath, Changelog changelog, List<TopicPartition> partitions)
+            Run run,
+            Driver driver,
+            Aftermath aftermath,
+            Changelog changelog,
+            List<TopicPartition> partitions,
+            Optional<Librdkafka.Program> program)
             throws IOException, InterruptedException {
         WorkloadSettings settings = WorkloadSettings.of(partitions.stream()
                         .filter(p -> !p.topic().equals(Ledger.TOPIC))
@@ -133,10 +169,13 @@ final class Attack {
         WorkloadPlan plan = WorkloadPlan.draw(seed, settings);
         try (Workloads workloads = Workloads.of(run, plan, settings);
                 ChangelogWorkload changes = new ChangelogWorkload(run, changelog, seed);
-                Ledger ledger = new Ledger(run, seed)) {
+                Ledger ledger = new Ledger(run, seed);
+                Librdkafka librdkafka =
+                        new Librdkafka(program, run, settings.partitions(), (options.rate + 1) / 2, seed)) {
             workloads.start();
             changes.start();
             ledger.start();
+            librdkafka.start();
             aftermath.awaitBeginning(plan);
             run.setCalm(false);
             driver.run(evidence.schedule(), options.duration.toMillis(), aftermath::healed);
@@ -153,14 +192,14 @@ final class Attack {
                 int count = TOPICS.getOrDefault(topic, 1);
                 Map<String, String> config = new HashMap<>(WorkloadSettings.TOPIC_CONFIG);
                 config.putAll(CONFIGS.getOrDefault(topic, Map.of()));
-                client.topics().create(topic, count, Math.min(3, options.brokers), config);
+                client.topics().create(topic, count, Math.min(3, setup.brokers()), config);
                 for (int p = 0; p < count; p++) {
                     partitions.add(new TopicPartition(topic, p));
                 }
             });
             Map<String, String> config = new HashMap<>(WorkloadSettings.TOPIC_CONFIG);
             config.putAll(Changelog.CONFIG);
-            client.topics().create(Changelog.PARTITION.topic(), 1, Math.min(3, options.brokers), config);
+            client.topics().create(Changelog.PARTITION.topic(), 1, Math.min(3, setup.brokers()), config);
         }
         return partitions;
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * What this machine offers.
@@ -52,13 +53,18 @@ record Environment(Path root, boolean proxies, Optional<Path> clock) {
             throw new IllegalArgumentException(
                     "no network namespaces: " + System.getProperty("gokafka.harness.obstacle", "start it by ./attack"));
         }
-        boolean proxies = options.network.equals("proxy") || !namespaces;
+        boolean proxies = hasProxies(options);
         if (options.tls && proxies) {
             throw new IllegalArgumentException(
                     "--tls needs network namespaces: proxies tell brokers apart by what they send");
         }
         Path root = Path.of(System.getProperty("gokafka.root", ".")).toAbsolutePath();
         return new Environment(root, proxies, Clocks.library(root));
+    }
+
+    /** Whether the brokers will stand behind proxies. */
+    static boolean hasProxies(Options options) {
+        return options.network.equals("proxy") || !Boolean.getBoolean("gokafka.harness.namespaces");
     }
 
     Network network() throws IOException {
@@ -91,8 +97,10 @@ record Environment(Path root, boolean proxies, Optional<Path> clock) {
     /**
      * Brokers whose clocks can be made to fail, and the disks of those that are not in RocksDB, with small segments and a small journal.
      * They live for a minute at most: the second compiler would take more of a small machine than it gives back.
+     *
+     * @param further settings of all brokers, as {@code key=value}
      */
-    Layout layout(Path folder, IntPredicate inRocksDb) {
+    Layout layout(Path folder, IntPredicate inRocksDb, Setup setup, List<String> further) {
         NodeStorage files = new NodeStorage(
                 "file",
                 List.of(
@@ -101,13 +109,15 @@ record Environment(Path root, boolean proxies, Optional<Path> clock) {
                         "storage.file.journal=1MiB",
                         "plugin-dirs=" + root.resolve("verification/storage-faulty/target/plugin")),
                 true);
-        Map<String, String> variables = new HashMap<>(
-                Map.of("GOKAFKA_HEAP", "256m", "GOKAFKA_JVM_OPTS", "-XX:-UsePerfData -XX:TieredStopAtLevel=1"));
+        String processors =
+                setup.processors() == Setup.OF_THE_MACHINE ? "" : " -XX:ActiveProcessorCount=" + setup.processors();
+        Map<String, String> variables = new HashMap<>(Map.of(
+                "GOKAFKA_HEAP", "256m", "GOKAFKA_JVM_OPTS", "-XX:-UsePerfData -XX:TieredStopAtLevel=1" + processors));
         clock.ifPresent(library -> variables.putAll(Clocks.variables(library, "{clock}")));
         return new Layout(
                 root.resolve("distribution/target/gokafka"),
                 folder,
-                SETTINGS,
+                Stream.concat(SETTINGS.stream(), further.stream()).toList(),
                 variables,
                 number -> inRocksDb.test(number) ? ROCKSDB : files);
     }

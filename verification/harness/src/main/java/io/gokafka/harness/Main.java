@@ -73,7 +73,7 @@ public final class Main {
 
     private static int print(Options options, List<Fault> faults, long first) {
         for (long seed = first; seed < first + options.seeds; seed++) {
-            System.out.println("seed " + seed);
+            System.out.println("seed " + seed + ": " + setup(options, seed).flags());
             Schedule.of(seed, options.duration, options.storage().possible(faults))
                     .items()
                     .forEach(i -> System.out.println("  " + i));
@@ -81,11 +81,15 @@ public final class Main {
         return 0;
     }
 
+    private static Setup setup(Options options, long seed) {
+        return Setup.of(options, seed, !Environment.hasProxies(options));
+    }
+
     private static int attack(Options options, List<Fault> faults, long first) {
         List<Long> broken = new ArrayList<>();
         for (long seed = first; seed < first + options.seeds; seed++) {
             try {
-                Result outcome = new Attack(options, faults, seed, System.err::println).run();
+                Result outcome = new Attack(options, setup(options, seed), faults, seed, System.err::println).run();
                 System.out.println(outcome.line());
                 if (!outcome.holds()) {
                     broken.add(seed);
@@ -104,9 +108,10 @@ public final class Main {
         System.out.println(good + " passed, " + broken.size() + " failed");
         if (!broken.isEmpty()) {
             System.out.println("broken: " + broken + "; again: ./attack --seed " + broken.getFirst() + " --duration "
-                    + options.duration.toSeconds() + "s --faults " + options.faults + " --brokers " + options.brokers
+                    + options.duration.toSeconds() + "s --faults " + options.faults + " "
+                    + setup(options, broken.getFirst()).flags()
                     + " --workload " + options.workload + " --rate " + options.rate + " --storage " + options.storage
-                    + " --network " + options.network + (options.tls ? " --tls" : "")
+                    + " --network " + options.network
                     + " --writable-within " + options.writableWithin.toSeconds() + "s --equal-within "
                     + options.equalWithin.toSeconds() + "s");
         }

@@ -22,7 +22,8 @@ final class Options {
     }
 
     @Parameter(names = "--seed", description = "decides workloads and faults; by default drawn, and printed")
-    @Nullable Long seed;
+    @Nullable
+    Long seed;
 
     @Parameter(names = "--seeds", description = "how many runs, with this and the following seeds")
     int seeds = 1;
@@ -55,12 +56,23 @@ final class Options {
             converter = Time.class)
     Duration equalWithin = Duration.ofMinutes(2);
 
-    @Parameter(names = "--brokers", description = "how many brokers the cluster begins with, 1 to 5")
-    int brokers = 3;
+    @Parameter(
+            names = "--brokers",
+            description = "how many brokers the cluster begins with, 1 to 5; by default the seed chooses 3 or 5")
+    @Nullable
+    Integer brokers;
+
+    @Parameter(
+            names = "--processors",
+            description =
+                    "how many processors each broker believes it has, 0 for the machine's; by default the seed chooses 0 or 16")
+    @Nullable
+    Integer processors;
 
     @Parameter(
             names = "--rate",
-            description = "records a second that all producers together send; of a pipeline, words")
+            description =
+                    "records a second that the Java producers together send, and librdkafka half as many; of a pipeline, words")
     int rate = 500;
 
     @Parameter(
@@ -78,8 +90,14 @@ final class Options {
                             + "seed-N.1, that one to seed-N.2, up to .5")
     Path directory = Path.of(System.getProperty("gokafka.root", ".")).resolve("verification/harness/target/attack");
 
-    @Parameter(names = "--tls", description = "with security=required: TLS on all ports, and clients that log in")
+    @Parameter(
+            names = "--tls",
+            description =
+                    "with security=required: TLS on all ports, and clients that log in; by default every third seed")
     boolean tls;
+
+    @Parameter(names = "--plain", description = "without TLS, whatever the seed")
+    boolean plain;
 
     @Parameter(names = "--keep", description = "keep the brokers' data and logs of runs without a violation")
     boolean keep;
@@ -105,7 +123,11 @@ final class Options {
     /** What does not fit together. */
     void check() {
         require(seeds >= 1, "--seeds must be 1 or more, not " + seeds);
-        require(brokers >= 1 && brokers <= 5, "--brokers must be 1 to 5, not " + brokers);
+        require(brokers == null || (brokers >= 1 && brokers <= 5), "--brokers must be 1 to 5, not " + brokers);
+        require(
+                processors == null || (processors >= 0 && processors <= 256),
+                "--processors must be 0 to 256, not " + processors);
+        require(!tls || !plain, "--tls and --plain exclude each other");
         require(gaps >= 0 && gaps <= 1000, "--gaps must be 0 to 1000, not " + gaps);
         require(rate >= 1 && rate <= 100_000, "--rate must be 1 to 100000, not " + rate);
         require(duration.compareTo(Duration.ofSeconds(1)) >= 0, "--duration must be 1s or more");

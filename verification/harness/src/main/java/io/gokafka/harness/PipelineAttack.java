@@ -73,7 +73,11 @@ final class PipelineAttack {
         try (GokafkaClient client = world.cluster().connectToAll()) {
             for (String topic : Topics.ALL) {
                 client.topics()
-                        .create(topic, Text.PARTITIONS, Math.min(3, options.brokers), WorkloadSettings.TOPIC_CONFIG);
+                        .create(
+                                topic,
+                                Text.PARTITIONS,
+                                Math.min(3, world.cluster().nodes().size()),
+                                WorkloadSettings.TOPIC_CONFIG);
             }
         }
     }

@@ -32,6 +32,7 @@ public final class Checker {
             new InputsGoWithOutputs(),
             new TransactionsAreOrdered(),
             new FencedWritesNothing(),
+            new ProducersGoOn(),
             new StableOffsetCatchesUp(),
             new OffsetsAreDense(),
             new ReplicasAgree());

@@ -9,10 +9,13 @@ import io.gokafka.harness.history.Event.CommittedOnly;
 import io.gokafka.harness.history.Event.CommittedRead;
 import io.gokafka.harness.history.Event.Committing;
 import io.gokafka.harness.history.Event.Deleting;
+import io.gokafka.harness.history.Event.Disturbance;
 import io.gokafka.harness.history.Event.EndTold;
 import io.gokafka.harness.history.Event.Ended;
 import io.gokafka.harness.history.Event.Ending;
+import io.gokafka.harness.history.Event.EpochRaised;
 import io.gokafka.harness.history.Event.Failed;
+import io.gokafka.harness.history.Event.Fatal;
 import io.gokafka.harness.history.Event.Fault;
 import io.gokafka.harness.history.Event.Made;
 import io.gokafka.harness.history.Event.Positioned;
@@ -58,6 +61,9 @@ final class EventWords {
                 "has made " + e.value() + " of what is at " + e.offset() + " in " + e.input() + ", for " + e.group();
             case CommittedOnly _ -> "begins to read what is committed";
             case StableTold e -> "is told that the last stable offset is " + e.stable() + " and the end " + e.end();
+            case EpochRaised e -> "goes from " + e.from() + " to " + e.to();
+            case Fatal e -> "has a fatal error: " + e.reason();
+            case Disturbance e -> e.begins() ? "a fault begins" : "a fault has ended";
             case Fault e -> e.what();
         };
     }

@@ -10,10 +10,13 @@ import io.gokafka.harness.history.Event.CommittedOnly;
 import io.gokafka.harness.history.Event.CommittedRead;
 import io.gokafka.harness.history.Event.Committing;
 import io.gokafka.harness.history.Event.Deleting;
+import io.gokafka.harness.history.Event.Disturbance;
 import io.gokafka.harness.history.Event.EndTold;
 import io.gokafka.harness.history.Event.Ended;
 import io.gokafka.harness.history.Event.Ending;
+import io.gokafka.harness.history.Event.EpochRaised;
 import io.gokafka.harness.history.Event.Failed;
+import io.gokafka.harness.history.Event.Fatal;
 import io.gokafka.harness.history.Event.Fault;
 import io.gokafka.harness.history.Event.Made;
 import io.gokafka.harness.history.Event.Positioned;
@@ -112,6 +115,8 @@ final class JudgedBuilder {
             case Sent _, Deleting _, Fault _, EndTold _, Committed _, CommittedRead _, Resumed _, CommitFailed _ -> {}
             // TransactionIndex has them.
             case TookOver _, Begun _, Ending _, Ended _, Made _, CommittedOnly _, StableTold _ -> {}
+            // ProducersGoOn reads them.
+            case EpochRaised _, Fatal _, Disturbance _ -> {}
         }
     }
 

@@ -20,6 +20,7 @@ public final class Cluster implements AutoCloseable {
     private final Layout layout;
     private final Network network;
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
+    private volatile boolean closed;
 
     public Cluster(Layout layout, Network network) {
         this.layout = layout;
@@ -115,9 +116,15 @@ public final class Cluster implements AutoCloseable {
         return nodes.stream().map(Node::kafka).toList();
     }
 
+    /** Whether the run is over; work in the background ends then. */
+    public boolean isClosed() {
+        return closed;
+    }
+
     /** Kills all. */
     @Override
     public void close() {
+        closed = true;
         nodes.forEach(Node::kill);
     }
 }

@@ -25,16 +25,29 @@ public final class Credentials {
             .mapToObj(number -> "10.77.0." + number)
             .collect(Collectors.joining(","));
 
-    private static volatile Credentials current = new Credentials(List.of(), Map.of(), Optional.empty());
+    private static final Credentials PLAIN = new Credentials(List.of(), Map.of(), Map.of(), Optional.empty());
+
+    private static volatile Credentials current = PLAIN;
 
     private final List<String> brokerFlags;
     private final Map<String, Object> kafka;
+    private final Map<String, String> librdkafka;
     private final Optional<ClientSecurity> grpc;
 
-    private Credentials(List<String> brokerFlags, Map<String, Object> kafka, Optional<ClientSecurity> grpc) {
+    private Credentials(
+            List<String> brokerFlags,
+            Map<String, Object> kafka,
+            Map<String, String> librdkafka,
+            Optional<ClientSecurity> grpc) {
         this.brokerFlags = brokerFlags;
         this.kafka = kafka;
+        this.librdkafka = librdkafka;
         this.grpc = grpc;
+    }
+
+    /** For a run without TLS; before any of its brokers starts. */
+    public static void plain() {
+        current = PLAIN;
     }
 
     /** Runs {@code secure init} for a run; before any of its brokers starts. */
@@ -56,6 +69,10 @@ public final class Credentials {
         current = new Credentials(
                 List.of("--config", folder.resolve("broker.properties").toString()),
                 Map.copyOf(kafka),
+                Files.readAllLines(folder.resolve("kcat.conf")).stream()
+                        .filter(line -> line.contains("=") && !line.startsWith("#"))
+                        .map(line -> line.split("=", 2))
+                        .collect(Collectors.toUnmodifiableMap(pair -> pair[0], pair -> pair[1])),
                 ClientConfig.of(properties.getProperty("bootstrap.servers"))
                         .withSecurityOf(file)
                         .security());
@@ -68,6 +85,11 @@ public final class Credentials {
     /** What each Kafka client begins with. */
     public static Map<String, Object> kafka() {
         return current.kafka;
+    }
+
+    /** What each librdkafka client begins with. */
+    public static Map<String, String> librdkafka() {
+        return current.librdkafka;
     }
 
     /** The configuration of a client of ours. */

@@ -30,6 +30,7 @@ public final class Node {
     private boolean paused;
     private boolean startedWhenFull;
     private boolean needsRemoval;
+    private boolean leaving;
     private long clockOffSeconds;
     private boolean clockMoved;
     private int pauses;
@@ -115,9 +116,15 @@ public final class Node {
         return excuses.stream().anyMatch(excuse -> excuse.coversTime(nanos));
     }
 
-    /** Whether a fault of its disk explains that it ends now. */
+    /** Says whether it is being removed from the cluster. A broker stops by itself when its removal is complete. */
+    public synchronized void setLeaving(boolean isLeaving) {
+        leaving = isLeaving;
+    }
+
+    /** Whether its removal, or a fault of its disk, explains that it ends now. */
     public synchronized boolean mayEnd() {
-        return excuses.stream().anyMatch(Excuse::coversEnding)
+        return leaving
+                || excuses.stream().anyMatch(Excuse::coversEnding)
                 || (startedWhenFull && excuses.stream().anyMatch(Excuse::isOpen));
     }
 

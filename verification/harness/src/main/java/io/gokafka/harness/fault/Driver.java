@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 
 /** Lets the faults of a schedule happen, and restarts brokers that end by themselves, as an init system does. For one thread. */
 public final class Driver {
@@ -25,6 +26,7 @@ public final class Driver {
 
     private final World world;
     private final Removal removal;
+    private final Consumer<Boolean> disturbances;
     private final List<Active> active = new ArrayList<>();
     private final List<Fault.Ongoing> begun = new ArrayList<>();
     private final List<String> unexpectedEnds = new ArrayList<>();
@@ -33,6 +35,12 @@ public final class Driver {
     private int settled;
 
     public Driver(World world) {
+        this(world, _ -> {});
+    }
+
+    /** One that tells {@code disturbances} true before a fault begins and false after its end. Planned changes are not told. */
+    public Driver(World world, Consumer<Boolean> disturbances) {
+        this.disturbances = disturbances;
         this.world = world;
         this.removal = new Removal(world);
     }
@@ -86,13 +94,23 @@ public final class Driver {
             note("skipped " + item.fault().name() + ": " + obstacle.get());
             return;
         }
+        tellDisturbance(item, true);
         Optional<Fault.Ongoing> ongoing = item.fault().begin(world, new Random(item.seed()));
+        if (ongoing.isEmpty()) {
+            tellDisturbance(item, false);
+        }
         note(ongoing.map(o -> "begins " + item.fault().name() + ": " + o.what())
                 .orElse("skipped " + item.fault().name() + ": nothing that it could happen to"));
         ongoing.ifPresent(o -> {
             active.add(new Active(item, o));
             begun.add(o);
         });
+    }
+
+    private void tellDisturbance(Schedule.Item item, boolean begins) {
+        if (!item.fault().isPlanned()) {
+            disturbances.accept(begins);
+        }
     }
 
     private void endDue(long now) throws IOException {
@@ -108,6 +126,7 @@ public final class Driver {
     private void end(Active over) throws IOException {
         active.remove(over);
         over.ongoing().end();
+        tellDisturbance(over.item(), false);
         note("ends " + over.item().fault().name() + ": " + over.ongoing().what());
     }
 

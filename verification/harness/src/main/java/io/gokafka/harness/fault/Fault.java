@@ -26,6 +26,20 @@ public interface Fault {
         return Optional.empty();
     }
 
+    /**
+     * Present for a fault that is not drawn. Such faults take turns: each seed has one of them, for half of the run.
+     *
+     * @return the least time that it lasts, even beyond the end of a short run
+     */
+    default Optional<Duration> turn() {
+        return Optional.empty();
+    }
+
+    /** Whether it is a change that an operator makes to a healthy cluster. Such a change explains no error of a client. */
+    default boolean isPlanned() {
+        return false;
+    }
+
     /** Why it cannot happen in this world; empty when it can. */
     default Optional<String> obstacle(World world) {
         return Optional.empty();

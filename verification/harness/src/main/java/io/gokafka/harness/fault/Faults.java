@@ -10,15 +10,25 @@ import java.util.stream.Stream;
 /** All kinds of faults, by name. */
 public final class Faults {
     /** Names for several of them. */
-    private static final List<String> GROUPS = List.of("all", "none", "process", "network", "disk", "cluster");
+    private static final List<String> GROUPS = List.of("all", "none", "process", "network", "disk", "cluster", "long");
 
     private Faults() {}
 
     /** Every kind. */
     public static List<Fault> all() {
-        return Stream.of(ProcessFaults.all(), NetworkFaults.all(), DiskFaults.all(), ClusterFaults.all())
+        return Stream.of(
+                        ProcessFaults.all(),
+                        NetworkFaults.all(),
+                        DiskFaults.all(),
+                        ClusterFaults.all(),
+                        LongFaults.all())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Whether a seed with all faults has two brokers down for long. */
+    public static boolean isTurnOfTwoDown(long seed) {
+        return Schedule.inTurn(seed, LongFaults.all()).name().equals(LongFaults.TWO_DOWN);
     }
 
     /**
@@ -49,6 +59,7 @@ public final class Faults {
             case "network" -> NetworkFaults.all();
             case "disk" -> DiskFaults.all();
             case "cluster" -> ClusterFaults.all();
+            case "long" -> LongFaults.all();
             default ->
                 List.of(all().stream()
                         .filter(f -> f.name().equals(name))

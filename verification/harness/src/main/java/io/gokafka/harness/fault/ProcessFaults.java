@@ -111,11 +111,11 @@ final class ProcessFaults {
         return all ? nodes : nodes.subList(0, nodes.size() / 2 + random.nextInt(2));
     }
 
-    private static String ids(List<Node> nodes) {
+    static String ids(List<Node> nodes) {
         return String.join(", ", nodes.stream().map(Node::id).toList());
     }
 
-    private static void startAll(Cluster cluster, List<Node> nodes) throws IOException {
+    static void startAll(Cluster cluster, List<Node> nodes) throws IOException {
         for (Node node : nodes) {
             cluster.start(node);
         }

@@ -22,7 +22,7 @@ public record Schedule(List<Item> items) {
     /** One fault. */
     public record Item(long beginMillis, long endMillis, Fault fault, long seed) {
         private boolean overlaps(Item other) {
-            return beginMillis < other.endMillis && other.beginMillis < endMillis;
+            return !other.fault.isPlanned() && beginMillis < other.endMillis && other.beginMillis < endMillis;
         }
 
         @Override
@@ -37,22 +37,40 @@ public record Schedule(List<Item> items) {
 
     /**
      * Draws one. Most faults are short, some last for half of the run; up to two go on at a time. One of those that have a length of
-     * their own happens in one of {@value #RUNS_PER_LASTING} runs, and may outlast it.
+     * their own happens in one of {@value #RUNS_PER_LASTING} runs, and may outlast it. Each run has one of those that
+     * {@linkplain Fault#turn take turns}. A planned change goes on beside two faults.
      */
     public static Schedule of(long seed, Duration duration, List<Fault> kinds) {
         long total = duration.toMillis();
         List<Fault> lasting = kinds.stream().filter(f -> f.length().isPresent()).toList();
-        List<Fault> others = kinds.stream().filter(f -> f.length().isEmpty()).toList();
+        List<Fault> others = kinds.stream()
+                .filter(f -> f.length().isEmpty() && f.turn().isEmpty())
+                .toList();
+        List<Fault> taking = kinds.stream().filter(f -> f.turn().isPresent()).toList();
         List<Item> items = new ArrayList<>();
         Random ofLasting = new Random(~seed);
         if (!lasting.isEmpty() && (others.isEmpty() || ofLasting.nextInt(RUNS_PER_LASTING) == 0)) {
             items.add(lasting(total, lasting, ofLasting));
+        }
+        if (!taking.isEmpty()) {
+            items.add(turn(total, inTurn(seed, taking), ofLasting));
         }
         if (!others.isEmpty()) {
             draw(total, others, new Random(seed), items);
         }
         items.sort(Comparator.comparingLong(Item::beginMillis));
         return new Schedule(items);
+    }
+
+    /** The fault whose turn it is. */
+    static Fault inTurn(long seed, List<Fault> kinds) {
+        return kinds.get(Math.floorMod(seed, kinds.size()));
+    }
+
+    private static Item turn(long total, Fault fault, Random random) {
+        long begin = Math.min(FIRST_MILLIS, total / 4) + random.nextLong(Math.max(1, total / 4));
+        long length = Math.max(total / 2, fault.turn().orElseThrow().toMillis());
+        return new Item(begin, begin + length, fault, random.nextLong());
     }
 
     private static Item lasting(long total, List<Fault> kinds, Random random) {

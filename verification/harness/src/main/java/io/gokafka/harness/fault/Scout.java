@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.harness.Await;
@@ -26,10 +27,15 @@ public final class Scout implements AutoCloseable {
 
     public Scout(Cluster cluster) {
         this.cluster = cluster;
-        client = GokafkaClient.connect(Credentials.config(String.join(",", cluster.grpc()))
-                .withClientId("scout")
+        client = GokafkaClient.connect(config(cluster, "scout"));
+    }
+
+    /** For a client that gives up soon, as brokers may be down for long. */
+    static ClientConfig config(Cluster cluster, String name) {
+        return Credentials.config(String.join(",", cluster.grpc()))
+                .withClientId(name)
                 .withRequestTimeout(Duration.ofMillis(500))
-                .withOperationTimeout(PATIENCE));
+                .withOperationTimeout(PATIENCE);
     }
 
     /** The client that it asks with. */
@@ -78,6 +84,22 @@ public final class Scout implements AutoCloseable {
         List<Node> leaders = leaders(topic ->
                 topic.name().equals("__consumer_offsets") || topic.name().equals("__transaction_state"));
         return leaders.isEmpty() ? Optional.empty() : Optional.of(leaders.get(random.nextInt(leaders.size())));
+    }
+
+    /** The other replicas of a partition of {@code __transaction_state} whose leader runs; none when there is no such partition. */
+    List<Node> followersOfATransactionCoordinator(Random random) {
+        List<Metadata.Partition> led = topics().filter(topic -> topic.name().equals("__transaction_state"))
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(partition -> partition.leader().flatMap(this::active).isPresent())
+                .toList();
+        if (led.isEmpty()) {
+            return List.of();
+        }
+        Metadata.Partition chosen = led.get(random.nextInt(led.size()));
+        return chosen.replicas().stream()
+                .filter(replica -> !chosen.leader().equals(Optional.of(replica)))
+                .flatMap(replica -> cluster.node(replica.value()).stream())
+                .toList();
     }
 
     private interface Wanted {

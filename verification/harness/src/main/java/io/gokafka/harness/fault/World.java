@@ -4,6 +4,7 @@ import io.gokafka.harness.cluster.Cluster;
 import io.gokafka.harness.cluster.Node;
 import io.gokafka.harness.net.Links;
 import io.gokafka.harness.net.Network.Ability;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -43,6 +44,15 @@ public record World(
         abilities = Set.copyOf(abilities);
     }
 
+    /** Starts one more broker, unless there is one more than a partition has replicas. */
+    public void ensureSpareBroker() throws IOException {
+        if (cluster.nodes().size() <= LEAST_BROKERS) {
+            Node spare = cluster.add();
+            cluster.start(spare);
+            notes.accept(spare.id() + " joins");
+        }
+    }
+
     /** A broker that runs. */
     Optional<Node> anyActive(Random random) {
         return anyActive(random, _ -> true);
@@ -61,6 +71,11 @@ public record World(
     private Optional<Node> anyActive(Random random, Predicate<Node> wanted) {
         List<Node> active = cluster.active().stream().filter(wanted).toList();
         return active.isEmpty() ? Optional.empty() : Optional.of(active.get(random.nextInt(active.size())));
+    }
+
+    /** Whether a broker of this run may lose its disk. */
+    boolean hasVictim() {
+        return victim != NOBODY;
     }
 
     /** The one whose disk may be damaged, if it runs. */

@@ -122,6 +122,19 @@ public sealed interface Event {
     /** Somebody was told the last stable offset of a partition, and after that its high watermark. */
     record StableTold(long at, String client, TopicPartition partition, long stable, long end) implements Event {}
 
+    /** A producer has got a new epoch or producer id by itself. {@code from} and {@code to} are for people. */
+    record EpochRaised(long at, String client, String from, String to) implements Event {}
+
+    /**
+     * A producer has had an error after which it cannot be used.
+     *
+     * @param fenced whether the error says that the coordinator has raised the producer's epoch
+     */
+    record Fatal(long at, String client, boolean fenced, String reason) implements Event {}
+
+    /** A fault is about to begin, or has ended. Planned changes, as moves, are no disturbance. */
+    record Disturbance(long at, String client, boolean begins) implements Event {}
+
     /** A fault began or ended; for people who read a window of the history. */
     record Fault(long at, String client, String what) implements Event {}
 }

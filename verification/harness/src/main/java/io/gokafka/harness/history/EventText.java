@@ -8,10 +8,13 @@ import io.gokafka.harness.history.Event.CommittedOnly;
 import io.gokafka.harness.history.Event.CommittedRead;
 import io.gokafka.harness.history.Event.Committing;
 import io.gokafka.harness.history.Event.Deleting;
+import io.gokafka.harness.history.Event.Disturbance;
 import io.gokafka.harness.history.Event.EndTold;
 import io.gokafka.harness.history.Event.Ended;
 import io.gokafka.harness.history.Event.Ending;
+import io.gokafka.harness.history.Event.EpochRaised;
 import io.gokafka.harness.history.Event.Failed;
+import io.gokafka.harness.history.Event.Fatal;
 import io.gokafka.harness.history.Event.Fault;
 import io.gokafka.harness.history.Event.Made;
 import io.gokafka.harness.history.Event.Mode;
@@ -48,6 +51,9 @@ final class EventText {
             case Ended e -> line(begin, e.outcome());
             case Made e -> line(begin, e.value(), e.group(), e.input(), e.offset());
             case StableTold e -> line(begin, e.partition(), e.stable(), e.end());
+            case EpochRaised e -> line(begin, e.from(), e.to());
+            case Fatal e -> line(begin, e.fenced(), e.reason());
+            case Disturbance e -> line(begin, e.begins());
             case Fault e -> line(begin, e.what());
         };
     }
@@ -93,6 +99,9 @@ final class EventText {
             case "Ended" -> new Ended(at, client, Outcome.valueOf(in.text()));
             case "Made" -> new Made(at, client, in.value(), in.text(), in.partition(), in.number());
             case "StableTold" -> new StableTold(at, client, in.partition(), in.number(), in.number());
+            case "EpochRaised" -> new EpochRaised(at, client, in.text(), in.text());
+            case "Fatal" -> new Fatal(at, client, in.truth(), in.text());
+            case "Disturbance" -> new Disturbance(at, client, in.truth());
             case "Fault" -> new Fault(at, client, in.text());
             default -> throw new IllegalArgumentException("no such event: " + kind);
         };

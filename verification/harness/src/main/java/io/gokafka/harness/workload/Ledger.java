@@ -2,6 +2,7 @@ package io.gokafka.harness.workload;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.harness.history.History.Place;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +15,9 @@ import java.util.Random;
 public final class Ledger implements AutoCloseable {
     /** The topic; nothing else is written to it but probes. */
     public static final String TOPIC = "ledger";
+
+    /** The coordinator aborts a transaction that nobody ends for so long. The brokers of a run allow no longer time. */
+    public static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(10);
 
     /** How many partitions it has. */
     public static final int PARTITIONS = 3;

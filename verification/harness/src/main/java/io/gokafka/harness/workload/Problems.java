@@ -51,8 +51,13 @@ public final class Problems {
 
     /** Notes a failure that says nothing where it was met. */
     void borne(Throwable failure) {
+        borne(Errors.label(failure));
+    }
+
+    /** Counts a failure that is known by its name only. */
+    void borne(String label) {
         synchronized (borne) {
-            borne.merge(Errors.label(failure), 1, Integer::sum);
+            borne.merge(label, 1, Integer::sum);
         }
     }
 

@@ -25,9 +25,6 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * failure it is good for nothing but its end. For one thread.
  */
 final class TransactionClient {
-    /** The coordinator aborts what nobody ends for so long. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
     private final Run run;
     private final String name;
     private final int number;
@@ -43,7 +40,7 @@ final class TransactionClient {
         this.name = id + "-" + number;
         Map<String, Object> config = KafkaConfigs.client(bootstrap, name, times);
         config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
-        config.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, Math.toIntExact(TIMEOUT.toMillis()));
+        config.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, Math.toIntExact(Ledger.TRANSACTION_TIMEOUT.toMillis()));
         config.put(
                 ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
                 Math.toIntExact(times.delivery().toMillis()));

@@ -57,6 +57,28 @@ final class TransactionStory {
         return this;
     }
 
+    TransactionStory waits(int seconds) {
+        clock += seconds * 1_000_000_000L;
+        return this;
+    }
+
+    TransactionStory fault(boolean begins) {
+        return add(new Event.Disturbance(tick(), "faults", begins));
+    }
+
+    TransactionStory givesUp(int client, TopicPartition partition) {
+        Value value = sends(client, partition);
+        return add(new Event.Failed(tick(), name(client), partition, value, false, "_MSG_TIMED_OUT"));
+    }
+
+    TransactionStory raisesEpoch(int client) {
+        return add(new Event.EpochRaised(tick(), name(client), "epoch 0", "epoch 1"));
+    }
+
+    TransactionStory hasFatalError(int client, boolean fenced) {
+        return add(new Event.Fatal(tick(), name(client), fenced, fenced ? "_FENCED" : "INVALID_TXN_STATE"));
+    }
+
     TransactionStory takesOver(int client) {
         return add(new TookOver(tick(), name(client), "id"));
     }

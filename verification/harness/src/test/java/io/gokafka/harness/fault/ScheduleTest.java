@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.harness.fault.Schedule.Item;
+import io.gokafka.harness.workload.Ledger;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -39,8 +40,9 @@ class ScheduleTest {
                 assertTrue(i == 0 || items.get(i - 1).beginMillis() <= item.beginMillis());
                 long goOn = items.subList(0, i).stream()
                         .filter(earlier -> earlier.endMillis() > item.beginMillis())
+                        .filter(earlier -> !earlier.fault().isPlanned())
                         .count();
-                assertTrue(goOn < 2, () -> "at " + item);
+                assertTrue(goOn < 2 || item.fault().isPlanned(), () -> "at " + item);
             }
         }
     }
@@ -82,6 +84,14 @@ class ScheduleTest {
         for (Fault fault : Faults.all()) {
             assertFalse(Schedule.of(3, MINUTE, List.of(fault)).items().isEmpty(), fault.name());
         }
+    }
+
+    @Test
+    void outageOutlastsTheTimeoutOfTransactionsInAShortRunToo() {
+        Item outage = Schedule.of(1, Duration.ofSeconds(2), Faults.named("outage"))
+                .items()
+                .getFirst();
+        assertTrue(outage.endMillis() - outage.beginMillis() > 2 * Ledger.TRANSACTION_TIMEOUT.toMillis());
     }
 
     @Test

@@ -13,10 +13,13 @@ import io.gokafka.harness.history.Event.CommittedOnly;
 import io.gokafka.harness.history.Event.CommittedRead;
 import io.gokafka.harness.history.Event.Committing;
 import io.gokafka.harness.history.Event.Deleting;
+import io.gokafka.harness.history.Event.Disturbance;
 import io.gokafka.harness.history.Event.EndTold;
 import io.gokafka.harness.history.Event.Ended;
 import io.gokafka.harness.history.Event.Ending;
+import io.gokafka.harness.history.Event.EpochRaised;
 import io.gokafka.harness.history.Event.Failed;
+import io.gokafka.harness.history.Event.Fatal;
 import io.gokafka.harness.history.Event.Fault;
 import io.gokafka.harness.history.Event.Made;
 import io.gokafka.harness.history.Event.Mode;
@@ -63,6 +66,9 @@ class HistoryFileTest {
             new Made(16, "p", VALUE, "g", PARTITION, 9),
             new CommittedOnly(17, "r"),
             new StableTold(18, "r", PARTITION, 9, 10),
+            new EpochRaised(18, "p", "epoch 0", "epoch 1"),
+            new Fatal(18, "p", true, "_FENCED by another"),
+            new Disturbance(18, "attacker", true),
             new Fault(19, "attacker", "node1 is killed"));
 
     @TempDir
