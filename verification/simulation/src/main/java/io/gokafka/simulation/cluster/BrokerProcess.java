@@ -34,7 +34,7 @@ final class BrokerProcess {
         this.cluster = cluster;
         this.machine = machine;
         process = new SimulatedProcess(EventLoop.current(), name);
-        process.stalls(cluster.scenario().stallsPerMille());
+        process.contention(cluster.scenario().contention());
     }
 
     /** The broker whose thread is calling. Plugins are made by {@link java.util.ServiceLoader}, so nothing can be passed to them. */

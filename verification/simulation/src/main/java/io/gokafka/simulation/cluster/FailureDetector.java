@@ -16,11 +16,20 @@ final class FailureDetector {
         this.cluster = cluster;
     }
 
-    /** A process or a link has changed. */
+    /** A connection was opened or closed, which the brokers mostly notice soon. */
     void changed() {
+        noticeLate(8);
+    }
+
+    /** A broker has fallen silent, which the others notice by a time-out. */
+    void silenceBegins() {
+        noticeLate(1);
+    }
+
+    private void noticeLate(int oneIn) {
         Scheduler chance = cluster.chance();
         for (BrokerProcess broker : cluster.running()) {
-            long delay = chance.between(1_000_000, chance.below(8) == 0 ? LONGEST_NANOS : USUAL_NANOS);
+            long delay = chance.between(1_000_000, chance.below(oneIn) == 0 ? LONGEST_NANOS : USUAL_NANOS);
             broker.process().at(chance.now() + delay, () -> broker.consensus.ifPresent(own -> look(broker, own)));
         }
     }

@@ -12,6 +12,8 @@ enum Fault {
     RESTART,
     /** SIGSTOP, and later SIGCONT. */
     PAUSE,
+    /** All followers of a coordinator's partition get SIGSTOP. The leader goes on appending until the leader notices. */
+    PAUSE_FOLLOWERS,
     /** One broker cannot reach the others, in one direction or in both. Clients still reach the broker. */
     ISOLATE,
     /** Messages are lost and delayed on all links. */

@@ -59,10 +59,11 @@ final class Faults {
     private void make(Fault fault, Machine machine) throws InterruptedException {
         switch (fault) {
             case CRASH -> during(crash(List.of(machine)));
-            case CRASH_COORDINATOR -> during(crash(List.of(anyCoordinator().orElse(machine))));
+            case CRASH_COORDINATOR -> during(crash(ofAnyCoordinator(true)));
             case CRASH_ALL -> during(crash(cluster.machines()));
             case RESTART -> restart(machine);
             case PAUSE -> during(pause(List.of(machine)));
+            case PAUSE_FOLLOWERS -> during(pause(ofAnyCoordinator(false)));
             case ISOLATE -> during(isolate(List.of(machine), chance.below(3) == 0));
             case BAD_NETWORK -> {
                 cluster.network().disturb(false);
@@ -96,12 +97,13 @@ final class Faults {
         end.run();
     }
 
-    private Optional<Machine> anyCoordinator() {
-        List<BrokerId> coordinators = new Replicas(cluster).coordinators();
-        BrokerId chosen = coordinators.isEmpty() ? null : cluster.any(coordinators);
+    /** The leader, or else the followers, of one partition of the coordinators. */
+    private List<Machine> ofAnyCoordinator(boolean leader) {
+        List<List<BrokerId>> partitions = new Replicas(cluster).ofCoordinators();
+        List<BrokerId> voters = partitions.isEmpty() ? List.of() : cluster.any(partitions);
         return cluster.machines().stream()
-                .filter(machine -> machine.id().equals(chosen))
-                .findFirst();
+                .filter(machine -> leader ? voters.indexOf(machine.id()) == 0 : voters.indexOf(machine.id()) > 0)
+                .toList();
     }
 
     /** This method and the next two return what ends the fault. */
@@ -116,7 +118,7 @@ final class Faults {
                 .map(BrokerProcess::process)
                 .toList();
         processes.forEach(SimulatedProcess::pause);
-        cluster.failureDetector().changed();
+        cluster.failureDetector().silenceBegins();
         return () -> {
             processes.forEach(SimulatedProcess::resume);
             cluster.failureDetector().changed();
@@ -135,7 +137,7 @@ final class Faults {
                 }
             }
         }
-        cluster.failureDetector().changed();
+        cluster.failureDetector().silenceBegins();
         return () -> {
             if (--cuts == 0) {
                 cluster.network().joinAll();

@@ -1,5 +1,6 @@
 package io.gokafka.simulation.cluster;
 
+import java.util.stream.Stream;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.GroupStatus;
@@ -27,17 +28,15 @@ final class Replicas {
         }
     }
 
-    /** The brokers that lead a partition of a coordinator. */
-    List<BrokerId> coordinators() {
-        List<BrokerId> leaders = new ArrayList<>();
+    /** The voters of each partition of a coordinator that has a leader. The leader is the first. */
+    List<List<BrokerId>> ofCoordinators() {
+        List<List<BrokerId>> partitions = new ArrayList<>();
         groups.forEach((id, replicas) -> replicas.forEach((broker, replica) -> {
-            if (replica.status().isLeader()
-                    && (id.value().startsWith("__consumer_offsets")
-                            || id.value().startsWith("__transaction_state"))) {
-                leaders.add(broker);
+            if (replica.status().isLeader() && id.value().matches("__(consumer_offsets|transaction_state).*")) {
+                partitions.add(Stream.concat(Stream.of(broker), replica.status().voters().stream()).distinct().toList());
             }
         }));
-        return leaders;
+        return partitions;
     }
 
     /** Whether each group has three voters or more by the view of each of its replicas, and each voter runs and has a vote on its disk. */

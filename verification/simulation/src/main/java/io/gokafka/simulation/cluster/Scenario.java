@@ -1,5 +1,6 @@
 package io.gokafka.simulation.cluster;
 
+import io.gokafka.simulation.runtime.Contention;
 import io.gokafka.simulation.world.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param brokers how many brokers the cluster has at first
  * @param faults the kinds of faults
- * @param stallsPerMille how many of a thousand ready threads of a broker wait for milliseconds
+ * @param contention how long the threads of the brokers wait for a processor
  * @param isClassicGroup whether the processors use the classic group protocol
  * @param isCompacted whether the topic of the transactions is compacted
  * @param transactionTimeout what the producers ask for
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 record Scenario(
         int brokers,
         List<Fault> faults,
-        int stallsPerMille,
+        Contention contention,
         boolean isClassicGroup,
         boolean isCompacted,
         Duration transactionTimeout,
@@ -52,7 +53,7 @@ record Scenario(
         return new Scenario(
                 3 + chance.below(3),
                 faults,
-                List.of(0, 2, 10, 40).get(chance.below(4)),
+                new Contention(List.of(0, 2, 10, 40).get(chance.below(4)), List.of(0, 10, 100).get(chance.below(3))),
                 chance.below(3) == 0,
                 chance.below(4) == 0,
                 Duration.ofSeconds(chance.below(3) == 0 ? 4 : 60),

@@ -42,16 +42,15 @@ public final class SimulatedProcess {
     }
 
     private static final Constructor<?> THREAD_BUILDER = threadBuilder();
-    private static final long USUAL_WAIT_MICROS = 40;
-    private static final long LONGEST_WAIT_MICROS = 150_000;
+    /** Most threads end after a few turns. Only a thread that lives longer may starve. */
+    private static final int TURNS_OF_A_SHORT_LIFE = 8;
 
     private final EventLoop loop;
     private final Scheduler scheduler;
     private final String name;
     private final List<Runnable> deferred = new ArrayList<>();
     private final List<Runnable> atDeath = new ArrayList<>();
-    private final Executor threads = this::resumeSoon;
-    private int stallsPerMille;
+    private Contention contention = Contention.NONE;
     private long clockOffsetMillis;
     private @Nullable Object owner;
     private boolean paused;
@@ -84,7 +83,7 @@ public final class SimulatedProcess {
 
     Thread.Builder.OfVirtual newThread() {
         try {
-            return ((Thread.Builder.OfVirtual) THREAD_BUILDER.newInstance(threads))
+            return ((Thread.Builder.OfVirtual) THREAD_BUILDER.newInstance(new Turns()))
                     .uncaughtExceptionHandler((_, thrown) -> loop.fail(thrown));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
@@ -102,15 +101,22 @@ public final class SimulatedProcess {
         });
     }
 
-    private void resumeSoon(Runnable thread) {
-        if (loop.isCalledFromOutside()) {
-            loop.fail(new Violation(
-                    "a thread of " + name + " has blocked inside of synchronized code, which is not repeatable"));
-            return;
+    /** The scheduler of one thread. */
+    private final class Turns implements Executor {
+        private int count;
+        private boolean isStarved;
+
+        @Override
+        public void execute(Runnable turn) {
+            if (loop.isCalledFromOutside()) {
+                loop.fail(new Violation("a thread of " + name + " has blocked inside of synchronized code, which is not repeatable"));
+                return;
+            }
+            if (++count == TURNS_OF_A_SHORT_LIFE) {
+                isStarved = scheduler.below(3) == 0;
+            }
+            at(scheduler.now() + contention.delay(scheduler, isStarved), turn);
         }
-        long micros =
-                scheduler.perMille(stallsPerMille) ? LONGEST_WAIT_MICROS >> scheduler.below(8) : USUAL_WAIT_MICROS;
-        at(scheduler.now() + scheduler.between(1, micros * 1_000), thread);
     }
 
     /** Runs a task that does not block at a time of the simulation. The task waits while the process is paused. */
@@ -137,9 +143,9 @@ public final class SimulatedProcess {
         }
     }
 
-    /** Sets how many of a thousand ready threads wait for milliseconds instead of microseconds. */
-    public void stalls(int perMille) {
-        stallsPerMille = perMille;
+    /** Sets how long the threads wait for a processor. */
+    public void contention(Contention now) {
+        contention = now;
     }
 
     /** Sets how far the wall clock of this process is ahead, in milliseconds. */
