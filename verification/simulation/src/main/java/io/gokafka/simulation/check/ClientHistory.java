@@ -3,13 +3,16 @@ package io.gokafka.simulation.check;
 import io.gokafka.api.TopicPartition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What all clients of a run have sent, were told and have read. */
 public final class ClientHistory {
     private final List<Sent> plain = new ArrayList<>();
     private final List<Transaction> transactions = new ArrayList<>();
+    private final Set<Transaction> fetchedOffsets = new LinkedHashSet<>();
     private final Map<TopicPartition, List<Stored>> read = new LinkedHashMap<>();
 
     /** Adds a record outside of transactions. */
@@ -21,7 +24,7 @@ public final class ClientHistory {
 
     /** Adds a transaction. */
     public Transaction begin(String producer) {
-        Transaction transaction = new Transaction(producer + "/" + transactions.size());
+        Transaction transaction = new Transaction(producer, transactions.size() + 1);
         transactions.add(transaction);
         return transaction;
     }
@@ -31,11 +34,21 @@ public final class ClientHistory {
         read.computeIfAbsent(partition, _ -> new ArrayList<>()).addAll(records);
     }
 
+    /** Adds a stable offset that a client has fetched. The client's transactions commit their own numbers as offsets. */
+    public void fetchedOffset(long transactionNumber) {
+        fetchedOffsets.add(transactions.get((int) transactionNumber - 1));
+    }
+
     /** How many transactions are known to be committed. */
     public long committed() {
         return transactions.stream()
                 .filter(each -> each.outcome() == Transaction.Outcome.COMMITTED)
                 .count();
+    }
+
+    /** The transactions whose offsets have taken effect. */
+    Set<Transaction> fetchedOffsets() {
+        return fetchedOffsets;
     }
 
     List<Sent> plain() {

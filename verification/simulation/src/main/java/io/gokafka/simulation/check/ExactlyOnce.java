@@ -34,6 +34,7 @@ public final class ExactlyOnce {
         rules.nothingIsStoredTwice();
         rules.acknowledgedRecordsAreStoredInOrder();
         history.transactions().forEach(rules::takesEffectAsAWhole);
+        history.fetchedOffsets().forEach(rules::requireCommitted);
         rules.readersSawTheFinalLog();
         rules.eachInputHasOneResultUpToTheCommittedOffset();
     }
@@ -81,6 +82,12 @@ public final class ExactlyOnce {
                         + " readers get only " + visible);
             }
             visible.forEach(this::requireWhereAcknowledged);
+        }
+    }
+
+    private void requireCommitted(Transaction withEffectiveOffset) {
+        if (withEffectiveOffset.records().stream().noneMatch(this::isVisible)) {
+            throw new Violation("the offset of the aborted transaction " + withEffectiveOffset + " has taken effect");
         }
     }
 

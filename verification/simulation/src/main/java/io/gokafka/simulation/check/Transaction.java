@@ -18,6 +18,7 @@ public final class Transaction {
     }
 
     private final String name;
+    private final long number;
     private final List<Sent> records = new ArrayList<>();
     private final Map<Sent, Input> inputs = new LinkedHashMap<>();
     private Outcome outcome = Outcome.NOT_COMMITTED;
@@ -25,8 +26,14 @@ public final class Transaction {
     /** A record that a processor has read. */
     public record Input(TopicPartition partition, Stored record) {}
 
-    Transaction(String name) {
-        this.name = name;
+    Transaction(String producer, long number) {
+        this.name = producer + "/" + number;
+        this.number = number;
+    }
+
+    /** Counts the transactions of a run, from 1. */
+    public long number() {
+        return number;
     }
 
     /** Adds a record. */

@@ -1,6 +1,5 @@
 package io.gokafka.simulation.cluster;
 
-import java.util.stream.Stream;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.GroupStatus;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at the replicas of all running brokers, without a request. */
@@ -33,7 +33,9 @@ final class Replicas {
         List<List<BrokerId>> partitions = new ArrayList<>();
         groups.forEach((id, replicas) -> replicas.forEach((broker, replica) -> {
             if (replica.status().isLeader() && id.value().matches("__(consumer_offsets|transaction_state).*")) {
-                partitions.add(Stream.concat(Stream.of(broker), replica.status().voters().stream()).distinct().toList());
+                partitions.add(Stream.concat(Stream.of(broker), replica.status().voters().stream())
+                        .distinct()
+                        .toList());
             }
         }));
         return partitions;

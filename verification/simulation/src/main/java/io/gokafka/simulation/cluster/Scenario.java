@@ -53,7 +53,9 @@ record Scenario(
         return new Scenario(
                 3 + chance.below(3),
                 faults,
-                new Contention(List.of(0, 2, 10, 40).get(chance.below(4)), List.of(0, 10, 100).get(chance.below(3))),
+                new Contention(
+                        List.of(0, 2, 10, 40).get(chance.below(4)),
+                        List.of(0, 10, 100).get(chance.below(3))),
                 chance.below(3) == 0,
                 chance.below(4) == 0,
                 Duration.ofSeconds(chance.below(3) == 0 ? 4 : 60),

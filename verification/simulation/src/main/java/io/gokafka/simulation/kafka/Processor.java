@@ -83,7 +83,8 @@ public final class Processor extends TransactionalApplication {
                         .limit(MOST_RECORDS)
                         .toList();
         return !records.isEmpty()
-                && transact((client, transaction) -> process(client, transaction, member, input, records));
+                && transact((client, transaction) -> process(client, transaction, member, input, records))
+                        .isPresent();
     }
 
     private void process(

@@ -34,6 +34,7 @@ final class Session {
     static final long FOR_EVER = Long.MAX_VALUE;
 
     private static final int SHORTEST_BACKOFF_MILLIS = 20;
+    private static final long SHORTEST_WAIT_NANOS = 300_000_000;
     private static final int MOST_DOUBLINGS = 5;
 
     private final Library library;
@@ -69,7 +70,9 @@ final class Session {
             throws InterruptedException {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         while (true) {
-            Optional<A> answer = ask(to, request, REQUEST_TIMEOUT).map(type::cast);
+            Duration timeout = Duration.ofNanos(
+                    Math.clamp(deadline - System.nanoTime(), SHORTEST_WAIT_NANOS, REQUEST_TIMEOUT.toNanos()));
+            Optional<A> answer = ask(to, request, timeout).map(type::cast);
             Optional<Errors> error = answer.map(errorOf).map(Errors::forCode);
             if (error.isPresent() && (error.get() == Errors.NONE || !library.retries(api, error.get()))) {
                 succeeded();

@@ -5,6 +5,7 @@ import io.gokafka.simulation.check.Transaction;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.runtime.Story;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -41,21 +42,22 @@ abstract class TransactionalApplication extends Application {
         this.timeout = timeout;
     }
 
-    /** Runs one transaction, and says whether its commit was acknowledged. */
-    final boolean transact(Work work) throws InterruptedException {
+    /** Runs one transaction, and returns the transaction if its commit was acknowledged. */
+    final Optional<Transaction> transact(Work work) throws InterruptedException {
         TransactionalClient producer = client != null && client.mayBeginAnother() ? client : restart();
         Transaction transaction = history.begin(name);
         Story.tell(() -> transaction + " begins");
         producer.deadline(blunders(3) ? System.nanoTime() + chance.between(0, SHORT_PATIENCE_NANOS) : Session.FOR_EVER);
         try {
-            return workOrAbort(work, producer, transaction) && finish(producer, transaction);
+            boolean isCommitted = workOrAbort(work, producer, transaction) && finish(producer, transaction);
+            return isCommitted ? Optional.of(transaction) : Optional.empty();
         } catch (Failed failed) {
             Story.tell(() -> transaction + " has failed: " + failed.getMessage());
             failed.error().filter(error -> !isExplained(error)).ifPresent(error -> {
                 throw producer.session().givesUp(failed.api(), error);
             });
             client = null;
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -109,7 +109,8 @@ public final class SimulatedProcess {
         @Override
         public void execute(Runnable turn) {
             if (loop.isCalledFromOutside()) {
-                loop.fail(new Violation("a thread of " + name + " has blocked inside of synchronized code, which is not repeatable"));
+                loop.fail(new Violation(
+                        "a thread of " + name + " has blocked inside of synchronized code, which is not repeatable"));
                 return;
             }
             if (++count == TURNS_OF_A_SHORT_LIFE) {

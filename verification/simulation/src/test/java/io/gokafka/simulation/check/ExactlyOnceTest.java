@@ -66,6 +66,13 @@ class ExactlyOnceTest {
     }
 
     @Test
+    void anAbortedOffsetTakesEffect() {
+        Transaction transaction = history.begin("t");
+        var _ = transaction.write(OUT);
+        breaks("has taken effect", () -> history.fetchedOffset(transaction.number()));
+    }
+
+    @Test
     void aReaderSkipsARecord() {
         store(in, history.write("p", IN));
         store(in, history.write("p", IN));
