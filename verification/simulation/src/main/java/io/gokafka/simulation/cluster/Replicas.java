@@ -19,7 +19,10 @@ final class Replicas {
 
     private final Map<LogId, Map<BrokerId, SimulatedConsensus.ReplicaStatus>> groups = new TreeMap<>();
 
+    private final int fewestVoters;
+
     Replicas(Cluster cluster) {
+        fewestVoters = cluster.scenario().internalReplicas();
         for (BrokerProcess broker : cluster.running()) {
             broker.consensus.ifPresent(consensus -> consensus
                     .replicas()
@@ -55,7 +58,7 @@ final class Replicas {
         return replica != null && !replica.store().votes().load().equals(Vote.NONE);
     }
 
-    /** A group whose voters do not all have the leader's log, or that has fewer than three voters. */
+    /** A group whose voters do not all have the leader's log, or that has too few voters. */
     Optional<String> unevenGroup() {
         return groups.entrySet().stream()
                 .filter(group -> !isEven(group.getValue()))
@@ -66,11 +69,11 @@ final class Replicas {
                 .findFirst();
     }
 
-    private static boolean isEven(Map<BrokerId, SimulatedConsensus.ReplicaStatus> replicas) {
+    private boolean isEven(Map<BrokerId, SimulatedConsensus.ReplicaStatus> replicas) {
         return replicas.values().stream()
                 .map(SimulatedConsensus.ReplicaStatus::status)
                 .filter(GroupStatus::isLeader)
-                .anyMatch(leader -> leader.voters().size() >= SAFE_VOTERS
+                .anyMatch(leader -> leader.voters().size() >= fewestVoters
                         && replicas.keySet().containsAll(leader.voters())
                         && leader.voters().stream()
                                 .map(replicas::get)

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * What the seed decides before a run begins. Each run has only some kinds of faults, so that each kind is frequent in some runs.
  *
  * @param brokers how many brokers the cluster has at first
+ * @param internalReplicas the replication factor of the coordinators' topics. With 2, one coordinator can lack a majority while the others work
  * @param faults the kinds of faults
  * @param contention how long the threads of the brokers wait for a processor
  * @param isClassicGroup whether the processors use the classic group protocol
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  */
 record Scenario(
         int brokers,
+        int internalReplicas,
         List<Fault> faults,
         Contention contention,
         boolean isClassicGroup,
@@ -33,10 +35,13 @@ record Scenario(
 
     static Scenario of(Scheduler chance) {
         List<Fault> faults = new ArrayList<>();
+        int oneIn = List.of(2, 4, 12).get(chance.below(3));
         while (faults.isEmpty()) {
-            Stream.of(Fault.values()).filter(_ -> chance.below(3) == 0).forEach(faults::add);
+            Stream.of(Fault.values()).filter(_ -> chance.below(oneIn) == 0).forEach(faults::add);
         }
+        int internalReplicas = 2 + chance.below(2);
         Map<String, String> settings = new TreeMap<>();
+        settings.put("default-replication-factor", String.valueOf(internalReplicas));
         settings.put("offsets-topic-partitions", String.valueOf(1 + chance.below(2)));
         settings.put("transactions-topic-partitions", String.valueOf(1 + chance.below(2)));
         settings.put("group-session-timeout", "4s");
@@ -52,10 +57,11 @@ record Scenario(
         }
         return new Scenario(
                 3 + chance.below(3),
+                internalReplicas,
                 faults,
                 new Contention(
                         List.of(0, 2, 10, 40).get(chance.below(4)),
-                        List.of(0, 10, 100).get(chance.below(3))),
+                        List.of(0, 20, 200).get(chance.below(3))),
                 chance.below(3) == 0,
                 chance.below(4) == 0,
                 Duration.ofSeconds(chance.below(3) == 0 ? 4 : 60),
