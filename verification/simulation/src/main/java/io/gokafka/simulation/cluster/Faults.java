@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 final class Faults {
     private static final long LONGEST_GAP_MILLIS = 2_000;
     private static final long LONGEST_FAULT_MILLIS = 5_000;
+    private static final long BUSY_NANOS = 700_000_000;
     private static final long CLOCK_JUMP_MILLIS = 300_000;
     /** How often the timers fire during a long outage. */
     private static final int ROUNDS_OF_AN_OUTAGE = 40;
@@ -94,6 +95,9 @@ final class Faults {
     private void during(Runnable end) throws InterruptedException {
         Thread.sleep(Duration.ofMillis(chance.between(1, LONGEST_FAULT_MILLIS >> chance.below(4))));
         Story.tell(() -> "a fault ends");
+        if (chance.below(2) == 0) { // brokers have much to catch up on after a fault
+            cluster.running().forEach(broker -> broker.process().beBusy(BUSY_NANOS));
+        }
         end.run();
     }
 

@@ -61,7 +61,7 @@ record Scenario(
                 faults,
                 new Contention(
                         List.of(0, 2, 10, 40).get(chance.below(4)),
-                        List.of(0, 20, 200).get(chance.below(3))),
+                        List.of(0, 0, 10, 100).get(chance.below(4))),
                 chance.below(3) == 0,
                 chance.below(4) == 0,
                 Duration.ofSeconds(chance.below(3) == 0 ? 4 : 60),

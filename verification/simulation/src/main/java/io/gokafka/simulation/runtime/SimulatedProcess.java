@@ -45,12 +45,15 @@ public final class SimulatedProcess {
     /** Most threads end after a few turns. Only a thread that lives longer may starve. */
     private static final int TURNS_OF_A_SHORT_LIFE = 8;
 
+    private static final Contention BUSY = new Contention(0, 400);
+
     private final EventLoop loop;
     private final Scheduler scheduler;
     private final String name;
     private final List<Runnable> deferred = new ArrayList<>();
     private final List<Runnable> atDeath = new ArrayList<>();
     private Contention contention = Contention.NONE;
+    private long busyUntil;
     private long clockOffsetMillis;
     private @Nullable Object owner;
     private boolean paused;
@@ -116,7 +119,9 @@ public final class SimulatedProcess {
             if (++count == TURNS_OF_A_SHORT_LIFE) {
                 isStarved = scheduler.below(3) == 0;
             }
-            at(scheduler.now() + contention.delay(scheduler, isStarved), turn);
+            boolean isBusy = count >= TURNS_OF_A_SHORT_LIFE && scheduler.now() < busyUntil;
+            long delay = isBusy ? BUSY.delay(scheduler, true) : contention.delay(scheduler, isStarved);
+            at(scheduler.now() + delay, turn);
         }
     }
 
@@ -147,6 +152,11 @@ public final class SimulatedProcess {
     /** Sets how long the threads wait for a processor. */
     public void contention(Contention now) {
         contention = now;
+    }
+
+    /** Starves all long-lived threads for some nanoseconds. */
+    public void beBusy(long nanos) {
+        busyUntil = scheduler.now() + nanos;
     }
 
     /** Sets how far the wall clock of this process is ahead, in milliseconds. */
