@@ -8,10 +8,14 @@ import io.gokafka.simulation.world.Network;
 import io.gokafka.simulation.world.Scheduler;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The machines of one run and the network between them. The operator and each client have a node in that network, too. */
 final class Cluster {
@@ -26,6 +30,7 @@ final class Cluster {
     private final Scenario scenario;
     private final Path folder;
     private final SimulatedProcess operator;
+    private final Map<ApiKeys, CompletableFuture<Machine>> nextRequests = new HashMap<>();
     private int nextNode = OPERATOR + 1;
     private int heldRequestsPerMille;
 
@@ -62,6 +67,18 @@ final class Cluster {
                         .map(broker -> new KafkaConnection(Cluster.this, node, broker));
             }
         };
+    }
+
+    /** Completes with the machine whose broker gets the next request of a Kafka API. */
+    CompletableFuture<Machine> nextRequest(ApiKeys api) {
+        return nextRequests.computeIfAbsent(api, _ -> new CompletableFuture<>());
+    }
+
+    void requestArrives(ApiKeys api, Machine machine) {
+        CompletableFuture<Machine> awaited = nextRequests.remove(api);
+        if (awaited != null) {
+            awaited.complete(machine);
+        }
     }
 
     /** The broker that runs at an IP address. */

@@ -4,8 +4,6 @@ package io.gokafka.simulation.cluster;
 enum Fault {
     /** One broker loses power. */
     CRASH,
-    /** The leader of a partition of a coordinator loses power. */
-    CRASH_COORDINATOR,
     /** All brokers lose power. */
     CRASH_ALL,
     /** SIGTERM, and a new start. */

@@ -9,11 +9,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Makes the faults of a scenario. Each fault has a thread that begins and ends the fault, so faults overlap. */
 final class Faults {
-    private static final long LONGEST_GAP_MILLIS = 2_000;
+    private static final long LONGEST_GAP_MILLIS = 1_500;
+    private static final long REQUEST_NANOS = 8_000_000;
+    private static final List<ApiKeys> WRITES = List.of(ApiKeys.PRODUCE, ApiKeys.TXN_OFFSET_COMMIT, ApiKeys.END_TXN);
     private static final long LONGEST_FAULT_MILLIS = 5_000;
     private static final long BUSY_NANOS = 700_000_000;
     private static final long CLOCK_JUMP_MILLIS = 300_000;
@@ -42,7 +48,7 @@ final class Faults {
         for (int i = 0; i < count; i++) {
             Thread.sleep(Duration.ofMillis(chance.between(0, LONGEST_GAP_MILLIS)));
             Fault fault = cluster.any(cluster.scenario().faults());
-            Machine machine = cluster.any(cluster.machines(Machine.Duty.MEMBER));
+            Machine machine = awaitVictim();
             Story.tell(() -> "FAULT " + fault + " " + machine);
             Thread thread = cluster.operator().start(fault.name(), () -> make(fault, machine));
             threads.add(thread);
@@ -50,6 +56,21 @@ final class Faults {
                 thread.join();
             }
         }
+    }
+
+    /** A request is in progress for milliseconds only. So most faults wait for a request, and hit the broker that serves it. */
+    private Machine awaitVictim() throws InterruptedException {
+        Optional<Machine> busy = Optional.empty();
+        if (chance.below(3) > 0) {
+            try {
+                busy = Optional.of(cluster.nextRequest(cluster.any(WRITES)).get(1, TimeUnit.SECONDS));
+                Thread.sleep(Duration.ofNanos(chance.between(0, REQUEST_NANOS >> chance.below(4))));
+            } catch (ExecutionException | TimeoutException e) {
+                Story.tell(() -> "no request to hit");
+            }
+        }
+        return busy.filter(machine -> machine.duty() == Machine.Duty.MEMBER)
+                .orElseGet(() -> cluster.any(cluster.machines(Machine.Duty.MEMBER)));
     }
 
     /** Whether all faults have ended, and the cluster has made all changes of its members. */
@@ -60,11 +81,10 @@ final class Faults {
     private void make(Fault fault, Machine machine) throws InterruptedException {
         switch (fault) {
             case CRASH -> during(crash(List.of(machine)));
-            case CRASH_COORDINATOR -> during(crash(ofAnyCoordinator(true)));
             case CRASH_ALL -> during(crash(cluster.machines()));
             case RESTART -> restart(machine);
             case PAUSE -> during(pause(List.of(machine)));
-            case PAUSE_FOLLOWERS -> during(pause(ofAnyCoordinator(false)));
+            case PAUSE_FOLLOWERS -> during(pause(followersOf(machine)));
             case ISOLATE -> during(isolate(List.of(machine), chance.below(3) == 0));
             case BAD_NETWORK -> {
                 cluster.network().disturb(false);
@@ -101,12 +121,11 @@ final class Faults {
         end.run();
     }
 
-    /** The leader, or else the followers, of one partition of the coordinators. */
-    private List<Machine> ofAnyCoordinator(boolean leader) {
-        List<List<BrokerId>> partitions = new Replicas(cluster).ofCoordinators();
+    private List<Machine> followersOf(Machine leader) {
+        List<List<BrokerId>> partitions = new Replicas(cluster).ofCoordinatorsAt(leader.id());
         List<BrokerId> voters = partitions.isEmpty() ? List.of() : cluster.any(partitions);
         return cluster.machines().stream()
-                .filter(machine -> leader ? voters.indexOf(machine.id()) == 0 : voters.indexOf(machine.id()) > 0)
+                .filter(machine -> !machine.equals(leader) && voters.contains(machine.id()))
                 .toList();
     }
 

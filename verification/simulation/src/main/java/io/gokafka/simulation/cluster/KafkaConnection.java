@@ -95,6 +95,7 @@ final class KafkaConnection implements Connection {
     @SuppressWarnings("unchecked") // an API takes the class of its key
     private <Q extends ApiMessage> void serve(Api<Q> api, Exchange exchange) throws InterruptedException {
         inProgress.add(exchange);
+        cluster.requestArrives(api.key(), broker.machine());
         Call call = new Call(
                 exchange.version,
                 new RequestContext(client.toString(), "127.0.0.1:1"),

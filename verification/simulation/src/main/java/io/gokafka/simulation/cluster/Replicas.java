@@ -4,7 +4,6 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.storage.Vote;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,17 +30,15 @@ final class Replicas {
         }
     }
 
-    /** The voters of each partition of a coordinator that has a leader. The leader is the first. */
-    List<List<BrokerId>> ofCoordinators() {
-        List<List<BrokerId>> partitions = new ArrayList<>();
-        groups.forEach((id, replicas) -> replicas.forEach((broker, replica) -> {
-            if (replica.status().isLeader() && id.value().matches("__(consumer_offsets|transaction_state).*")) {
-                partitions.add(Stream.concat(Stream.of(broker), replica.status().voters().stream())
-                        .distinct()
-                        .toList());
-            }
-        }));
-        return partitions;
+    /** The voters of each partition of a coordinator that a broker leads. */
+    List<List<BrokerId>> ofCoordinatorsAt(BrokerId broker) {
+        return groups.entrySet().stream()
+                .filter(group -> group.getKey().value().matches("__(consumer_offsets|transaction_state).*"))
+                .flatMap(group -> Stream.ofNullable(group.getValue().get(broker)))
+                .map(SimulatedConsensus.ReplicaStatus::status)
+                .filter(GroupStatus::isLeader)
+                .map(GroupStatus::voters)
+                .toList();
     }
 
     /** Whether each group has three voters or more by the view of each of its replicas, and each voter runs and has a vote on its disk. */

@@ -74,12 +74,11 @@ final class Pipeline {
     void flush(long deadline) throws InterruptedException, Failed {
         Destination leader = new Destination.Leader(partition);
         while (!batches.isEmpty()) {
-            if (System.nanoTime() > deadline) {
-                throw Failed.timedOut(ApiKeys.PRODUCE);
-            }
             Optional<String> host = session.locate(leader);
             if (host.isPresent() && sendWindow(host.get())) {
                 session.succeeded();
+            } else if (System.nanoTime() > deadline) {
+                throw Failed.timedOut(ApiKeys.PRODUCE);
             } else {
                 session.backOff(leader);
             }

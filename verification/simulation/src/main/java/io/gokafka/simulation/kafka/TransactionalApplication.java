@@ -47,7 +47,8 @@ abstract class TransactionalApplication extends Application {
         TransactionalClient producer = client != null && client.mayBeginAnother() ? client : restart();
         Transaction transaction = history.begin(name);
         Story.tell(() -> transaction + " begins");
-        producer.deadline(blunders(3) ? System.nanoTime() + chance.between(0, SHORT_PATIENCE_NANOS) : Session.FOR_EVER);
+        producer.deadline(
+                blunders(2) ? System.nanoTime() + (SHORT_PATIENCE_NANOS >> chance.below(4)) : Session.FOR_EVER);
         try {
             boolean isCommitted = workOrAbort(work, producer, transaction) && finish(producer, transaction);
             return isCommitted ? Optional.of(transaction) : Optional.empty();
