@@ -4,7 +4,7 @@ The first lines are settings, KEY=VALUE, up to an empty line. Then:
 
     in                                out
     send NUMBER TOPIC PARTITION TEXT  acknowledged NUMBER OFFSET, or failed NUMBER ERROR TEXT
-    init, begin, flush, commit, abort done, or refused ERROR TEXT, or abortable ERROR TEXT
+    init, begin, flush, commit, abort done, or one of abortable, retriable and refused with ERROR TEXT
                                       epoch PRODUCER_ID EPOCH, whenever one of them changes
                                       fatal ERROR TEXT, once
 
@@ -74,7 +74,8 @@ def call(action):
     except KafkaException as e:
         error = e.args[0]
         note_error(error)
-        say("abortable" if error.txn_requires_abort() else "refused", error.name(), error.str())
+        kind = "abortable" if error.txn_requires_abort() else "retriable" if error.retriable() else "refused"
+        say(kind, error.name(), error.str())
 
 
 def main():

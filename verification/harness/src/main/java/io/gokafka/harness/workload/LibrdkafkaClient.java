@@ -198,6 +198,10 @@ final class LibrdkafkaClient {
                 run.history().add(new Event.Fatal(now(), name, FENCED.contains(words[1]), words[1] + " " + words[2]));
             }
             case "done" -> answers.add(Answer.DONE);
+            case "retriable" -> { // the call has timed out, and names the last error that it has retried
+                run.problems().borne("librdkafka " + words[1]);
+                answers.add(Answer.REFUSED);
+            }
             case "abortable", "refused" -> {
                 note(words[1], line);
                 answers.add(words[0].equals("abortable") ? Answer.ABORTABLE : Answer.REFUSED);
