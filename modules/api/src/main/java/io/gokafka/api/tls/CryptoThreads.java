@@ -15,8 +15,8 @@ import java.util.function.Supplier;
  * Platform threads for TLS handshakes and password hashing. Such work takes up to hundreds of milliseconds in a new JVM. A virtual thread
  * would hold its carrier for that time, and Raft's threads would wait.
  *
- * <p>Each kind of work has its own threads, so clients cannot delay the handshakes on {@code raft-addr}. Each kind has one thread for two
- * processors, 1 to 4 in all, and runs its tasks in the order of their arrival. At most 4,096 tasks of a kind wait. A task must not wait for
+ * <p>Each kind of work has its own threads, so clients cannot delay the handshakes on {@code raft-addr}. Each kind has one thread for each
+ * processor, 2 to 4 in all, and runs its tasks in the order of their arrival. At most 4,096 tasks of a kind wait. A task must not wait for
  * a peer.
  *
  * <p><b>Lifecycle.</b> The threads are daemons, shared by the whole process. They start on demand and end after a minute without work.
@@ -40,7 +40,7 @@ public final class CryptoThreads implements Executor {
     private final ThreadPoolExecutor pool;
 
     private CryptoThreads(String kind) {
-        this(kind, Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MOST_THREADS), MOST_WAITING);
+        this(kind, Math.clamp(Runtime.getRuntime().availableProcessors(), 2, MOST_THREADS), MOST_WAITING);
     }
 
     CryptoThreads(String kind, int threads, int mostWaiting) {
