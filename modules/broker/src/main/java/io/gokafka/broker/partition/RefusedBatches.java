@@ -62,9 +62,9 @@ final class RefusedBatches {
             furthest = isBefore(furthest, sequence) ? sequence : furthest;
         }
 
-        /** Also when the clock was put back. */
+        /** Also when the clock was put back as far. A slightly earlier time is usual: each thread reads the clock before its turn. */
         boolean isGivenUp(long now) {
-            return now < seenMillis || now - seenMillis > GIVEN_UP_MILLIS;
+            return Math.abs(now - seenMillis) > GIVEN_UP_MILLIS;
         }
     }
 

@@ -51,6 +51,16 @@ final class SequenceGapsTest {
         assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE, world.refusal(by(7, 9, "gap")), "nothing is to come");
     }
 
+    /** A thread reads the clock before it has its turn, so another producer's batch can bring an earlier time than the refusal had. */
+    @Test
+    void aRefusalOutlivesAnArrivalWithAnEarlierTime() {
+        world.produced(by(7, 0, "a"));
+        refuseForLackOfSpace(by(7, 1, "b"));
+        world.advance(Duration.ofMillis(-1));
+        world.produced(by(8, 0, "x"));
+        assertEquals(ErrorCode.OVERLOADED, world.refusal(by(7, 2, "c")));
+    }
+
     @Test
     void aNewLeaderExpectsTheBatchThatAnotherLeaderRefused() {
         world.produced(by(7, 0, "a"));
