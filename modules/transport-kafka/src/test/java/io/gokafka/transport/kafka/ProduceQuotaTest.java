@@ -16,6 +16,7 @@ import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.server.KafkaApis;
 import io.gokafka.transport.kafka.server.KafkaTransport;
 import io.gokafka.transport.kafka.server.ServerSettings;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,14 +36,15 @@ import org.junit.jupiter.api.Timeout;
 /** Produce requests that wait in the socket of a client over its quota. */
 @Timeout(60)
 class ProduceQuotaTest {
-    private static final short VERSION = 7;
+    private static final short VERSION = 8;
     private static final int WAIT_MILLIS = 400;
 
     private final AtomicInteger produced = new AtomicInteger();
+    private final AtomicInteger wrongRecords = new AtomicInteger();
     private final CompletableFuture<Void> connectionEnded = new CompletableFuture<>();
     private final Transport transport = start();
 
-    private record Counting(AtomicInteger produced) implements Api<ProduceRequestData> {
+    private record Counting(AtomicInteger produced, AtomicInteger wrongRecords) implements Api<ProduceRequestData> {
         @Override
         public ApiKeys key() {
             return ApiKeys.PRODUCE;
@@ -67,7 +73,14 @@ class ProduceQuotaTest {
         @Override
         public CompletableFuture<ProduceResponseData> answer(ProduceRequestData request, Call call) {
             produced.incrementAndGet();
-            return CompletableFuture.completedFuture(new ProduceResponseData());
+            PartitionProduceResponse partition = new PartitionProduceResponse();
+            if (wrongRecords.get() > 0) {
+                partition.setErrorCode(Errors.INVALID_RECORD.code());
+                partition.setRecordErrors(Collections.nCopies(wrongRecords.get(), new BatchIndexAndErrorMessage()));
+            }
+            ProduceResponseData answer = new ProduceResponseData();
+            answer.responses().add(new TopicProduceResponse().setName("t").setPartitionResponses(List.of(partition)));
+            return CompletableFuture.completedFuture(answer);
         }
     }
 
@@ -76,7 +89,7 @@ class ProduceQuotaTest {
         AddressLimit connections = _ -> Optional.of(() -> connectionEnded.complete(null));
         return KafkaTransport.start(
                 ServerSettings.of(new Settings(Map.of("kafka-addr", "127.0.0.1:0"))),
-                KafkaApis.of(List.of(new Counting(produced))),
+                KafkaApis.of(List.of(new Counting(produced, wrongRecords))),
                 1 << 20,
                 new ScriptedBroker(),
                 new Security(SecurityMode.OFF, Optional.empty(), Optional.empty(), Rights.ALL, quotas, connections));
@@ -95,6 +108,20 @@ class ProduceQuotaTest {
             }
         }
         assertEquals(3, produced.get());
+    }
+
+    @Test
+    void aClientThatWaitsIsToldOfABatchWithVeryManyWrongRecords() {
+        wrongRecords.set(20_000);
+        try (RawClient client = sending(2, -1)) {
+            for (int i = 0; i < 2; i++) {
+                TopicProduceResponse topic =
+                        receive(client, i).responses().iterator().next();
+                assertEquals(
+                        Errors.INVALID_RECORD.code(),
+                        topic.partitionResponses().getFirst().errorCode());
+            }
+        }
     }
 
     @Test

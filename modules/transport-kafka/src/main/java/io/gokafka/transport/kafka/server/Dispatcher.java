@@ -10,6 +10,7 @@ import io.gokafka.transport.kafka.api.Login;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -65,9 +66,9 @@ final class Dispatcher {
             return unsupported(api, header, frame);
         }
         Q body = body(api, version, bytes);
-        if (throttled != null && body instanceof ProduceRequestData produce) {
-            throttled.await(produce);
-        }
+        Consumer<ApiMessage> fit = throttled != null && body instanceof ProduceRequestData produce
+                ? throttled.await(produce, version)
+                : null;
         AtomicBoolean isLast = new AtomicBoolean();
         RequestContext client = new RequestContext(
                 text(header.clientId()),
@@ -75,6 +76,8 @@ final class Dispatcher {
                 BrokerProof.NONE,
                 login.session().orElse(Session.ANONYMOUS));
         Call call = new Call(version, client, endpoint, () -> isLast.set(true), rights, login);
+        CompletableFuture<? extends ApiMessage> answer = api.answer(body, call);
+        Consumer<ApiMessage> count = throttle.count(api.key(), version, bytes.limit(), client);
         return new PendingAnswer(
                 header.correlationId(),
                 api.key().responseHeaderVersion(version),
@@ -82,8 +85,8 @@ final class Dispatcher {
                 api.isAnswered(body),
                 api.isLongPoll(),
                 isLast::get,
-                api.answer(body, call),
-                throttle.count(api.key(), version, bytes.limit(), client),
+                answer,
+                fit == null ? count : fit.andThen(count),
                 frame.memory());
     }
 

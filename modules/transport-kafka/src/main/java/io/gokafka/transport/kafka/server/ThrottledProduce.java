@@ -4,7 +4,12 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
 /**
  * Holds a Produce request back until its client is within its quota, and drops the request if the client has closed the connection by then.
@@ -26,6 +31,9 @@ final class ThrottledProduce {
     /** The answer for so many partitions is shorter than 64 KiB, also with an error message for each. */
     private static final int MOST_PARTITIONS = 32;
 
+    /** Bytes; with its header, the answer stays below 64 KiB. */
+    private static final int LONGEST_ANSWER = 65_000;
+
     private final Throttle throttle;
     private final AnswerWriter answers;
 
@@ -37,12 +45,13 @@ final class ThrottledProduce {
     /**
      * Waits until the request may be carried out.
      *
+     * @return what has to be applied to the answer before the answer is sent
      * @throws RequestException when the client has gone
      */
-    void await(ProduceRequestData request) throws InterruptedException {
+    Consumer<ApiMessage> await(ProduceRequestData request, short version) throws InterruptedException {
         if (!hasShortAnswer(request)) {
             throttle.await();
-            return;
+            return _ -> {};
         }
         try {
             answers.sendZeroAhead();
@@ -50,6 +59,16 @@ final class ThrottledProduce {
             answers.sendZeroAhead();
         } catch (IOException e) {
             throw new RequestException(ErrorCode.UNAVAILABLE, "the client has given its request up: " + e.getMessage());
+        }
+        return answer -> keepShort((ProduceResponseData) answer, version);
+    }
+
+    /** Only the lists of wrong records can make the answer too long. Without a list, a client gives each record the error of its batch. */
+    private static void keepShort(ProduceResponseData answer, short version) {
+        if (answer.size(new ObjectSerializationCache(), version) > LONGEST_ANSWER) {
+            answer.responses()
+                    .forEach(topic ->
+                            topic.partitionResponses().forEach(partition -> partition.setRecordErrors(List.of())));
         }
     }
 
