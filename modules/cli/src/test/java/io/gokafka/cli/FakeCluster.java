@@ -66,6 +66,7 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
     private final Map<Class<?>, Function<Request<?>, Response>> scripted = new HashMap<>();
     private final List<Request<?>> asked = new ArrayList<>();
     private boolean down;
+    private Optional<BrokerId> metadataLeader = Optional.of(ID);
 
     /** Makes a topic. */
     FakeCluster withTopic(String name, int partitions) {
@@ -104,6 +105,14 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
     /** The requests of a kind that it has got. */
     synchronized <T extends Request<?>> List<T> asked(Class<T> kind) {
         return asked.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /** From now on the metadata has no leader, so nobody lists moves. */
+    FakeCluster withoutMetadataLeader() {
+        metadataLeader = Optional.empty();
+        return answering(ListReassignments.class, _ -> {
+            throw new RequestException(ErrorCode.NO_LEADER, "the cluster's metadata has no leader at the moment");
+        });
     }
 
     /** From now on nothing answers. */
@@ -192,7 +201,7 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
         List<Metadata.Topic> known = topics.values().stream()
                 .filter(t -> request.allTopics() || request.topics().contains(t.name()))
                 .toList();
-        return new Metadata.Result("cluster-1", brokers, Optional.of(ID), List.of(ID), known, Map.of());
+        return new Metadata.Result("cluster-1", brokers, metadataLeader, List.of(ID), known, Map.of());
     }
 
     private CreateTopic.Result create(CreateTopic request) {

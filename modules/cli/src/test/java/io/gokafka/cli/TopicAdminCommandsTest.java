@@ -166,6 +166,16 @@ class TopicAdminCommandsTest {
     }
 
     @Test
+    void topicIsDescribedWhileTheMetadataHasNoLeader() {
+        Shell.Result result =
+                new Shell(cluster.withoutMetadataLeader()).run("topics", "describe", "orders", "--timeout", "1s");
+
+        assertEquals(0, result.code(), result.err());
+        assertTrue(result.out().contains("node1"), result.out());
+        assertEquals("warning: moves are not shown, because the cluster's metadata has no leader\n", result.err());
+    }
+
+    @Test
     void moveThatCannotBeIsTold() {
         cluster.answering(ReassignPartition.class, _ -> {
             throw new RequestException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, "there is no broker 'node9'");

@@ -33,7 +33,7 @@ final class TopicsDescribeCommand implements Command {
             List<TopicViews.Offsets> offsets = PartitionOffsets.of(
                     client.topics(), topic, connection.timeout().orElse(FOR_OFFSETS));
             TopicViews.Whole whole = new TopicViews.Whole(
-                    topic, offsets, ifAllowed(() -> client.topics().settings(name)), moves(client, name));
+                    topic, offsets, ifAllowed(() -> client.topics().settings(name)), moves(invocation, client, name));
             if (!output.isJson()) {
                 invocation.out().text(heading(whole));
             }
@@ -43,7 +43,15 @@ final class TopicsDescribeCommand implements Command {
         return ExitCode.OK;
     }
 
-    private static Map<Integer, Reassignment> moves(GokafkaClient client, String topic) {
+    /** Only the metadata's leader lists moves, and operators need the rest of the description most during an outage. */
+    private static Map<Integer, Reassignment> moves(Invocation invocation, GokafkaClient client, String topic) {
+        if (client.brokers().cluster().metadataLeader().isEmpty()) {
+            invocation
+                    .terminal()
+                    .err()
+                    .println("warning: moves are not shown, because the cluster's metadata has no leader");
+            return Map.of();
+        }
         return ifAllowed(client.partitions()::moving).stream()
                 .filter(move -> move.topic().equals(topic))
                 .collect(Collectors.toMap(Reassignment::partition, move -> move));
