@@ -72,6 +72,13 @@ final class TopicCreation implements BlockingHandler<CreateTopic, CreateTopic.Re
         try {
             leader.apply(request, here, context, atMost);
         } catch (RequestException e) {
+            if (e.code() == ErrorCode.INTERNAL_TOPIC) {
+                // The leader has taken this broker for a client: this broker lacks the cluster's new secret still.
+                throw new RequestException(
+                        ErrorCode.UNAVAILABLE,
+                        "topic '" + request.name() + "' cannot be created until this broker has caught up with the"
+                                + " cluster's metadata; try again");
+            }
             if (e.code() != ErrorCode.TOPIC_EXISTS) {
                 throw e;
             }

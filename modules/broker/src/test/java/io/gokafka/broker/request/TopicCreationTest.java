@@ -1,0 +1,63 @@
+package io.gokafka.broker.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.LogId;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.fake.BrokerWorld;
+import io.gokafka.broker.peer.MetadataLeader;
+import io.gokafka.broker.peer.Peers;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Another broker leads the metadata. */
+final class TopicCreationTest {
+    private static final BrokerId OTHER = new BrokerId("other");
+
+    /** The cluster gets its secret a moment after it forms. A client takes {@code INTERNAL_TOPIC} as final. */
+    @Test
+    void aBrokerThatTheLeaderTakesForAClientLetsItsOwnClientRetry() {
+        try (BrokerWorld world = new BrokerWorld()) {
+            world.join(OTHER);
+            world.consensus.group(LogId.CLUSTER).follow(Optional.of(OTHER));
+            Peers peers = new Peers(BrokerInfo.RAFT, new RefusingInternalTopics(), world.metadata::image);
+            TopicCreation creation = new TopicCreation(
+                    world.metadata,
+                    new MetadataLeader(BrokerWorld.SELF, world.metadata, peers),
+                    new ClusterDirectory(BrokerWorld.SELF, "cluster", world.metadata, world.hosted, world.consensus));
+            CreateTopic request = new CreateTopic(TopicNames.CONSUMER_OFFSETS, 0, 0, Map.of(), false);
+            RequestException refusal = assertThrows(
+                    RequestException.class, () -> creation.ensureOffsetsTopic(request, RequestContext.LOCAL));
+            assertEquals(ErrorCode.UNAVAILABLE, refusal.code());
+        }
+    }
+
+    private static final class RefusingInternalTopics implements ClientTransport, Requests {
+        @Override
+        public Requests broker(HostPort address) {
+            return this;
+        }
+
+        @Override
+        public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+            return CompletableFuture.failedFuture(new RequestException(ErrorCode.INTERNAL_TOPIC, "the cluster's own"));
+        }
+
+        @Override
+        public void close() {}
+    }
+}
