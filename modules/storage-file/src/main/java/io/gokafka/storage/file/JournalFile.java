@@ -58,7 +58,9 @@ final class JournalFile {
         }
         if (channel.size() > 0) {
             // Else a torn first frame could leave a gap between frames of the pass before, which looks like damage.
-            DiskFiles.writeAll(channel, new JournalFrame(ByteBuffer.allocate(JournalFrame.PAGE)).seal(newPass), 0);
+            // Only the header changes. It lies in one sector, so a crash cannot tear this write.
+            ByteBuffer empty = new JournalFrame(ByteBuffer.allocate(JournalFrame.PAGE)).seal(newPass);
+            DiskFiles.writeAll(channel, empty.limit(JournalFrame.HEADER), 0);
             channel.force(false);
         }
         pass = newPass;

@@ -6,6 +6,7 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
+import io.gokafka.api.storage.Vote;
 import io.gokafka.tck.storage.Batches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What is read of a journal that has damage, whose file takes three frames of a page each. */
 class JournalReaderTest {
     private static final int BATCH = Batches.of(1, "0").remaining();
+    private static final int SECTOR = 512;
 
     @TempDir
     Path root;
@@ -123,6 +126,29 @@ class JournalReaderTest {
         file.close();
         flipBit(1, 50);
         assertEquals(List.of(), read());
+        assertEquals(List.of(), damage);
+    }
+
+    /** A disk writes a sector whole or not at all, but it may write any sectors of a page. */
+    @Test
+    void aTornBeginningOfANewPassIsNoDamage() throws IOException {
+        Path path = JournalFiles.paths(files.root()).getFirst();
+        JournalFile file = new JournalFile(files.root(), path, 3 * JournalFrame.PAGE);
+        file.begin(1);
+        for (int i = 0; i < 3; i++) {
+            JournalFrame frame = new JournalFrame(ByteBuffer.allocate(JournalFrame.PAGE));
+            while (frame.buffer().position() < 2 * SECTOR) {
+                var _ = frame.add(LogFiles.LOG, new JournaledVote(1, new Vote(7, Optional.empty())));
+            }
+            file.write(frame, Map.of());
+        }
+        byte[] before = Files.readAllBytes(path);
+        file.begin(2);
+        file.close();
+        byte[] torn = Files.readAllBytes(path);
+        System.arraycopy(before, 0, torn, 0, SECTOR);
+        Files.write(path, torn);
+        assertEquals(List.of(), read(), "the frames have only votes");
         assertEquals(List.of(), damage);
     }
 }
