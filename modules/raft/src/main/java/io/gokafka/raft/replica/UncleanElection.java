@@ -151,8 +151,10 @@ final class UncleanElection {
     private void decide(Inquiry ending) {
         BrokerId leader = leader(ending.responses());
         if (leader.equals(context.self())) {
+            // A replica that has lost its vote answers with term 0, whatever its log has.
             roles.leadAlone(ending.responses().values().stream()
-                            .mapToLong(RaftMessage.VoteResponse::term)
+                            .mapToLong(response ->
+                                    Math.max(response.term(), response.end().term()))
                             .reduce(context.options().spec().lastTerm().getAsLong(), Math::max)
                     + UNKNOWN_TERMS);
         }

@@ -57,6 +57,19 @@ class UncleanElectionTest {
         assertEquals(7 + UNKNOWN_TERMS, bench.replica().status().role().term(), "and to those who are lost");
     }
 
+    /** A damaged journal costs a replica its vote, and may cost the metadata the note of the last leader. */
+    @Test
+    void itsTermIsAboveItsLogWhenItHasLostItsVote() {
+        long ledAlone = 5 + UNKNOWN_TERMS;
+        Bench blank =
+                new Bench(Map.of(), ME).notNew().log(1, ledAlone).open().peers().run();
+        CompletableFuture<BrokerId> leader = blank.replica().leadAlone(List.of(ME));
+        blank.pass(LONG);
+        assertEquals(new Vote(ledAlone + UNKNOWN_TERMS, Optional.of(ME)), blank.store.load());
+        assertEquals(ME, leader.join());
+        assertTrue(blank.replica().status().isLeader());
+    }
+
     @Test
     void whoHasMoreIsNamedInstead() {
         bench.reachable = List.of(ME, B);
