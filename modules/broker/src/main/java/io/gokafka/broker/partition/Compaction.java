@@ -101,7 +101,9 @@ final class Compaction {
         tracker.forgetCompacted(compactedOffset(), mark);
         PartitionLog log = replica.log();
         LogSegment active = log.segments().getLast();
-        if (tracker.budget().isShortOfRoomForAborted() && active.baseOffset() < mark.upTo()) {
+        // A replica that catches up has the mark of a snapshot before it has the entries.
+        boolean hasTheMark = active.baseOffset() < mark.upTo() && mark.upTo() <= active.nextOffset();
+        if (tracker.budget().isShortOfRoomForAborted() && hasTheMark) {
             log.reconfigure(new LogConfig(active.sizeInBytes(), usual.get().segmentAge()));
             tracker.afterNextAppend(() -> log.reconfigure(usual.get()));
         }

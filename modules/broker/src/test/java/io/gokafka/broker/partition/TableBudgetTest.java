@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.consensus.ReplicaGroup;
+import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.ErrorCode;
@@ -90,6 +92,20 @@ final class TableBudgetTest {
         assertEquals(12, one.partition().replica().highWatermark().offset());
         abort(one, 6);
         assertEquals(2, one.partition().replica().log().segments().size(), "the segments have their usual size again");
+    }
+
+    /** A new replica has the aborted transactions and the mark of its snapshot before it has their entries. */
+    @Test
+    void aReplicaThatCatchesUpKeepsTheUsualSizeOfSegments() {
+        abort(one, 6);
+        CompactionMark ahead = new CompactionMark(1000, 0, 0, one.now());
+        Await.result(one.partition()
+                .replica()
+                .propose(ahead.toBatch(), ReplicaGroup.ANY_TERM)
+                .committed());
+        maintainAfter(Duration.ZERO);
+        one.produced(TestBatches.plain("fed"));
+        assertEquals(1, one.partition().replica().log().segments().size());
     }
 
     private void compactAndForget() {
