@@ -37,13 +37,22 @@ final class MetadataVote {
         if (acceptsLoss) {
             LOG.log(Level.WARNING, "metadata-accept-loss is set; remove it when the metadata has a leader again");
         }
-        if ((isOnlyVoter || acceptsLoss) && hasLostVote(replica)) {
+        if (!hasLostVote(replica)) {
+            return;
+        }
+        if (isOnlyVoter || acceptsLoss) {
             replica.restoreVote(replica.log().bounds().lastTerm() + UNKNOWN_TERMS);
             LOG.log(
                     Level.ERROR,
                     "the metadata''s log has lost its vote, and goes on with the entries that it has, because {0}."
                             + " The last changes of topics, settings, users and rights may be lost: check them",
                     isOnlyVoter ? "this broker is its only voter" : "metadata-accept-loss is set");
+        } else {
+            LOG.log(
+                    Level.WARNING,
+                    "the metadata''s log has no vote, and waits for a leader among {0}. If all of them run and none"
+                            + " leads, start this broker once with --set metadata-accept-loss=true",
+                    voters);
         }
     }
 
