@@ -31,7 +31,9 @@ import java.util.Optional;
  * {@code reset}). {@code sync} may be called by another thread while it does: that is how appends are grouped; and one more
  * may {@code rewrite}. Any number of threads read meanwhile. A reader sees an entry once the {@code append} has returned.
  *
- * <p><b>Memory.</b> Bounded, whatever the log's size; no read takes more than what it was allowed to return.
+ * <p><b>Memory.</b> Bounded, whatever the log's size; no read takes more than what it was allowed to return. A storage that copies
+ * what it reads may run out of memory for copies. Then {@link #read} may return one batch that is read only when its bytes are wanted. Such a
+ * slice is the exception to the rule that slices stay readable: it throws {@link StorageException} once its batch was dropped or rewritten.
  */
 public interface PartitionLog {
     /** The extent now; one consistent view, cheap enough for every request. */
