@@ -1,7 +1,8 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.hosting.Repairs;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -59,8 +60,11 @@ final class MetadataVote {
     private static boolean hasLostVote(Replica replica) {
         try {
             return replica.log().bounds().lastTerm() > 0 && !replica.hasVoted();
-        } catch (CorruptLogException toldWhenItIsOpened) {
-            return false;
+        } catch (StorageException e) {
+            if (!Repairs.isDamage(e)) {
+                throw e;
+            }
+            return false; // the opening of the metadata finds the damage, and repairs the log
         }
     }
 }

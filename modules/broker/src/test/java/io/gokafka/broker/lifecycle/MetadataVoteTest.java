@@ -4,13 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
+import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
+import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.Vote;
+import io.gokafka.api.storage.VoteStore;
+import io.gokafka.api.storage.support.SimpleReplicaStore;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.tck.storage.Batches;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,6 +60,30 @@ final class MetadataVoteTest {
     @Test
     void anEmptyLogStaysBlank() {
         assertEquals(Vote.NONE, afterAStart(List.of(SELF), true));
+    }
+
+    /** The opening of the metadata sets such a log aside, so the start must get that far. */
+    @Test
+    void aVoteThatTheDiskCannotReadIsLeftToTheRepair() {
+        fill(Optional.empty());
+        List<Vote> stored = new ArrayList<>();
+        VoteStore unreadable = new VoteStore() {
+            @Override
+            public Vote load() {
+                throw new StorageException("cannot read the vote", new CorruptLogException("Input/output error"));
+            }
+
+            @Override
+            public void store(Vote vote) {
+                stored.add(vote);
+            }
+        };
+        try (ReplicaStore store = storage.open(LogId.CLUSTER, LogConfig.DEFAULT)) {
+            ReplicaStore damaged =
+                    new SimpleReplicaStore(store.log(), unreadable, store.snapshots(), () -> {}, () -> {});
+            MetadataVote.restore(Replica.create(LogId.CLUSTER, damaged), SELF, List.of(SELF, OTHER), true);
+        }
+        assertEquals(List.of(), stored);
     }
 
     @Test
