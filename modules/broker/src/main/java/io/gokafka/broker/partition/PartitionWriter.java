@@ -86,7 +86,7 @@ public final class PartitionWriter {
         try {
             return append(batch, acks, timeout, transaction, now);
         } catch (RuntimeException refusal) {
-            gaps.refused(batch);
+            gaps.refused(batch, refusal);
             throw refusal;
         }
     }

@@ -36,6 +36,9 @@ final class RefusedBatches {
         private int attemptBegin;
         private int attempts;
 
+        /** The earliest batch that was found invalid, until a batch arrives in its place. */
+        private int invalid = RecordBatch.NO_SEQUENCE;
+
         Retries(int sequence, long term) {
             furthest = sequence;
             countAnew(sequence, term);
@@ -47,9 +50,13 @@ final class RefusedBatches {
             lastArrived = sequence;
             attemptBegin = sequence;
             attempts = 1;
+            invalid = RecordBatch.NO_SEQUENCE;
         }
 
         void arrived(int sequence) {
+            if (sequence == invalid) {
+                invalid = RecordBatch.NO_SEQUENCE;
+            }
             if (!isBefore(lastArrived, sequence)) {
                 attempts = sequence == attemptBegin ? attempts + 1 : 1;
                 attemptBegin = sequence;
@@ -95,6 +102,21 @@ final class RefusedBatches {
         if (producers.size() > MOST) {
             producers.pollFirstEntry();
         }
+    }
+
+    /** A refused batch is invalid, so its producer will not send it again as it is. */
+    synchronized void foundInvalid(RecordBatch batch) {
+        Retries retries = producers.get(producer(batch));
+        int sequence = batch.baseSequence();
+        if (retries != null && (retries.invalid == RecordBatch.NO_SEQUENCE || isBefore(sequence, retries.invalid))) {
+            retries.invalid = sequence;
+        }
+    }
+
+    /** Whether a batch lies behind the expected sequence number, and the last batch with that number was invalid. */
+    synchronized boolean followsInvalid(RecordBatch batch, int expected) {
+        Retries retries = producers.get(producer(batch));
+        return retries != null && retries.invalid == expected && isBefore(expected, batch.baseSequence());
     }
 
     private void remember(RecordBatch batch, Retries retries, long nowMillis) {

@@ -11,6 +11,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -28,7 +29,11 @@ final class SequenceGaps {
     static final int ATTEMPTS = 4;
 
     /** Before the refusal of each retry, so that the attempts take two seconds even without a client's backoff. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /** No client sends a batch again as it is after one of these errors. */
+    private static final Set<ErrorCode> INVALID =
+            Set.of(ErrorCode.RECORD_TOO_LARGE, ErrorCode.INVALID_RECORD, ErrorCode.INVALID_TIMESTAMP);
 
     private static final System.Logger LOG = System.getLogger(SequenceGaps.class.getName());
 
@@ -51,6 +56,14 @@ final class SequenceGaps {
     /** A batch is not appended, or perhaps not; called before the producer's next batch can be found out of order. */
     void refused(RecordBatch batch) {
         refusals.refused(batch, replica.role().term(), services.clock().millis());
+    }
+
+    /** The same with the reason, which may be that the batch is invalid. */
+    void refused(RecordBatch batch, RuntimeException why) {
+        refused(batch);
+        if (why instanceof RequestException refusal && INVALID.contains(refusal.code())) {
+            refusals.foundInvalid(batch);
+        }
     }
 
     /** A batch is in the log, or on its way there. */
@@ -128,6 +141,13 @@ final class SequenceGaps {
     private Optional<Proposal> refusal(Submission submission, int expected, long term, boolean mayLeaveGap) {
         RecordBatch batch = submission.batch();
         refused(batch);
+        if (refusals.followsInvalid(batch, expected)) {
+            // No proof of leadership: the producer has given the missing batch up, whoever leads. And librdkafka does
+            // not
+            // end a failed transaction in time when this answer comes later than the one for the invalid batch.
+            RequestException gap = new RequestException(ErrorCode.OUT_OF_ORDER_SEQUENCE, gap(batch, expected));
+            return Optional.of(failing(CompletableFuture.failedFuture(gap)));
+        }
         RefusedBatches.History history = refusals.history(batch).orElse(new RefusedBatches.History(0, false));
         if (history.attempts() < ATTEMPTS) {
             return Optional.of(retryLater(submission, expected, history.attempts() > 1));

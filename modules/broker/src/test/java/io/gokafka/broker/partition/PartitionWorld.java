@@ -45,6 +45,7 @@ final class PartitionWorld implements AutoCloseable {
     private final boolean leads;
     private volatile Instant now = Instant.ofEpochMilli(TestBatches.TIME);
     private volatile Set<BrokerId> reachable = Set.of(SELF, OTHER);
+    private volatile boolean skipsPauses;
     final FakeRoom room = new FakeRoom();
     private final PartitionServices services;
     private TopicConfig config = DEFAULTS;
@@ -81,7 +82,7 @@ final class PartitionWorld implements AutoCloseable {
 
     private PartitionWorld(boolean leads, Supplier<Storage> disk, TransactionCheck transactions, TableBudget tables) {
         this.services = new PartitionServices(
-                () -> now, () -> reachable, FORGOTTEN_AFTER, Background.threads(), room, transactions, tables);
+                () -> now, () -> reachable, FORGOTTEN_AFTER, new Hurried(), room, transactions, tables);
         this.disk = disk;
         this.leads = leads;
         this.storage = disk.get();
@@ -162,11 +163,35 @@ final class PartitionWorld implements AutoCloseable {
         }
     }
 
-    /** The code with which producing is refused for the moment; the shorter the request waits, the sooner. */
+    /** The code with which producing is refused for the moment, without the pause before the refusal. */
     ErrorCode postponement(RecordBatch batch) {
-        return Assertions.assertInstanceOf(
-                        RequestException.class, Await.failure(send(batch, Acks.ALL, Duration.ofMillis(50))))
-                .code();
+        return postponement(() -> send(batch, Acks.ALL, LONG));
+    }
+
+    /** The same for a request that waits {@link #LONG}. With a short wait, the request's deadline would race the pause. */
+    ErrorCode postponement(Supplier<CompletableFuture<?>> request) {
+        skipsPauses = true;
+        try {
+            return Assertions.assertInstanceOf(RequestException.class, Await.failure(request.get()))
+                    .code();
+        } finally {
+            skipsPauses = false;
+        }
+    }
+
+    /** The system's threads and time, except that pauses can be skipped. */
+    private final class Hurried implements Background {
+        private final Background real = Background.threads();
+
+        @Override
+        public void run(String name, Runnable task) {
+            real.run(name, task);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, Duration atMost) {
+            return real.orTimeout(future, skipsPauses && atMost.equals(SequenceGaps.PAUSE) ? Duration.ZERO : atMost);
+        }
     }
 
     List<String> values() {

@@ -24,8 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** What a batch is told that does not follow its producer's last batch. */
 final class SequenceGapsTest {
-    private static final Duration SHORT = Duration.ofMillis(50);
-
     private volatile CompletableFuture<Long> coordinator = CompletableFuture.completedFuture(1L);
     private final PartitionWorld world = new PartitionWorld((transaction, producer, partition) -> coordinator);
 
@@ -111,6 +109,17 @@ final class SequenceGapsTest {
         assertEquals(1, world.produced(by(7, 1, 0, "c")));
     }
 
+    /** Without the error, librdkafka keeps its epoch when it aborts, and its next transaction fails too. */
+    @Test
+    void aBatchBehindAnInvalidOneIsToldOfTheGapAtOnce() {
+        world.produced(by(7, 0, "a"));
+        assertEquals(ErrorCode.RECORD_TOO_LARGE, world.refusal(by(7, 1, "b".repeat(PartitionWorld.MAX_BATCH))));
+        assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE, world.refusal(by(7, 2, "c")));
+
+        refuseForLackOfSpace(by(7, 1, "smaller"));
+        assertEquals(ErrorCode.OVERLOADED, world.refusal(by(7, 2, "c")), "the smaller batch will come again");
+    }
+
     @Test
     void aGapAfterAnOrdinaryElectionIsNeverTaken() {
         world.produced(by(7, 0, "a"));
@@ -137,7 +146,7 @@ final class SequenceGapsTest {
         Await.result(sendInTransaction(0, PartitionWorld.LONG));
         world.group().recover();
         for (int i = 1; i < SequenceGaps.ATTEMPTS; i++) {
-            assertEquals(ErrorCode.OVERLOADED, code(sendInTransaction(5, SHORT)));
+            assertEquals(ErrorCode.OVERLOADED, world.postponement(() -> sendInTransaction(5, PartitionWorld.LONG)));
         }
         assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE, code(sendInTransaction(5, PartitionWorld.LONG)));
     }
@@ -167,7 +176,7 @@ final class SequenceGapsTest {
         world.partition().replica().begun();
         Await.result(world.partition().endTransaction(new TransactionMarker(7, (short) 0, true, 1, 1)));
         for (int i = 1; i < SequenceGaps.ATTEMPTS; i++) {
-            assertEquals(ErrorCode.OVERLOADED, code(sendInTransaction(5, SHORT)));
+            assertEquals(ErrorCode.OVERLOADED, world.postponement(() -> sendInTransaction(5, PartitionWorld.LONG)));
         }
         assertEquals(1, Await.result(sendInTransaction(5, PartitionWorld.LONG)).baseOffset());
     }
