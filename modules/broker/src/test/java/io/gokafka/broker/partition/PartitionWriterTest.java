@@ -171,6 +171,7 @@ final class PartitionWriterTest {
         Await.result(world.partition().deleteRecords(DeleteRecords.HIGH_WATERMARK, PartitionWorld.LONG));
         assertEquals(ErrorCode.OVERLOADED, world.postponement(by(8, 1, "second")));
         assertEquals(1, world.produced(by(8, 0, "first")));
+        world.group().lead(); // in the same term, the first answer depends on whether the log is trimmed yet
         insist(by(7, 5, "known"));
         assertEquals(
                 ErrorCode.OUT_OF_ORDER_SEQUENCE, world.refusal(by(7, 5, "known")), "the records' producers stay known");
