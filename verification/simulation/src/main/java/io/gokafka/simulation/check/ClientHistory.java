@@ -2,6 +2,7 @@ package io.gokafka.simulation.check;
 
 import io.gokafka.api.TopicPartition;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +15,10 @@ public final class ClientHistory {
     private final List<Transaction> transactions = new ArrayList<>();
     private final Set<Transaction> fetchedOffsets = new LinkedHashSet<>();
     private final Map<TopicPartition, List<Stored>> read = new LinkedHashMap<>();
+
+    private final Map<OffsetKey, Long> finalOffsets = new HashMap<>();
+
+    record OffsetKey(String group, TopicPartition partition) {}
 
     /** Adds a record outside of transactions. */
     public Sent write(String producer, TopicPartition partition) {
@@ -37,6 +42,15 @@ public final class ClientHistory {
     /** Adds a stable offset that a client has fetched. The client's transactions commit their own numbers as offsets. */
     public void fetchedOffset(long transactionNumber) {
         fetchedOffsets.add(transactions.get((int) transactionNumber - 1));
+    }
+
+    /** Adds such an offset after the client's last transaction has ended; 0 when the group has none. */
+    public void finalOffset(String group, TopicPartition partition, long transactionNumber) {
+        finalOffsets.put(new OffsetKey(group, partition), transactionNumber);
+    }
+
+    Map<OffsetKey, Long> finalOffsets() {
+        return finalOffsets;
     }
 
     /** How many transactions are known to be committed. */

@@ -35,6 +35,7 @@ public final class ExactlyOnce {
         rules.acknowledgedRecordsAreStoredInOrder();
         history.transactions().forEach(rules::takesEffectAsAWhole);
         history.fetchedOffsets().forEach(rules::requireCommitted);
+        rules.finalOffsetsAreThoseOfTheLastCommits();
         rules.readersSawTheFinalLog();
         rules.eachInputHasOneResultUpToTheCommittedOffset();
     }
@@ -89,6 +90,21 @@ public final class ExactlyOnce {
         if (withEffectiveOffset.records().stream().noneMatch(this::isVisible)) {
             throw new Violation("the offset of the aborted transaction " + withEffectiveOffset + " has taken effect");
         }
+    }
+
+    private void finalOffsetsAreThoseOfTheLastCommits() {
+        Map<ClientHistory.OffsetKey, Long> expected = new HashMap<>();
+        for (Transaction transaction : history.transactions()) {
+            if (transaction.records().stream().anyMatch(this::isVisible)) {
+                transaction.offsetKey().ifPresent(key -> expected.put(key, transaction.number()));
+            }
+        }
+        history.finalOffsets().forEach((key, offset) -> {
+            long last = expected.getOrDefault(key, 0L);
+            if (offset != last) {
+                throw new Violation(key + " ends at " + offset + ", but the last commit had " + last);
+            }
+        });
     }
 
     private boolean isVisible(Sent sent) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A transaction as its producer knows it. */
 public final class Transaction {
@@ -17,10 +18,12 @@ public final class Transaction {
         COMMITTED
     }
 
+    private final String producer;
     private final String name;
     private final long number;
     private final List<Sent> records = new ArrayList<>();
     private final Map<Sent, Input> inputs = new LinkedHashMap<>();
+    private Optional<ClientHistory.OffsetKey> offsetKey = Optional.empty();
     private Outcome outcome = Outcome.NOT_COMMITTED;
 
     /** A record that a processor has read. */
@@ -28,6 +31,7 @@ public final class Transaction {
 
     Transaction(String producer, long number) {
         this.name = producer + "/" + number;
+        this.producer = producer;
         this.number = number;
     }
 
@@ -48,6 +52,15 @@ public final class Transaction {
         Sent result = write(partition);
         inputs.put(result, input);
         return result;
+    }
+
+    /** Notes that the transaction has its own number as an offset, in the group that is named after its producer. */
+    public void commitsItsNumberFor(TopicPartition partition) {
+        offsetKey = Optional.of(new ClientHistory.OffsetKey(producer, partition));
+    }
+
+    Optional<ClientHistory.OffsetKey> offsetKey() {
+        return offsetKey;
     }
 
     /** Notes what the producer knows now. */

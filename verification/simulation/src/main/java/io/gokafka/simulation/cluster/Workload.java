@@ -35,6 +35,7 @@ final class Workload {
     /** Each list is served when one of its applications is. */
     private final List<List<Application>> services = new ArrayList<>();
 
+    private final Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
     private final Fetcher auditor;
 
     Workload(Cluster cluster) {
@@ -107,7 +108,6 @@ final class Workload {
     /** Reads all partitions and the group's offsets, and compares them with the history. No transaction may stay open. */
     void check() throws InterruptedException {
         long deadline = System.nanoTime() + TO_READ_ALL.toNanos();
-        Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         for (TopicPartition input : EVENTS) {
             offsets.put(
                     input,
@@ -115,6 +115,11 @@ final class Workload {
                             .orElseThrow(() ->
                                     new Violation("the offset of " + input + " waits for a transaction for ever")));
         }
+        checkLogs();
+    }
+
+    private void checkLogs() throws InterruptedException {
+        long deadline = System.nanoTime() + TO_READ_ALL.toNanos();
         Map<TopicPartition, List<Stored>> logs = new LinkedHashMap<>();
         for (TopicPartition partition :
                 Stream.concat(EVENTS.stream(), LEDGER.stream()).toList()) {
@@ -139,13 +144,14 @@ final class Workload {
         throw new Violation("readers of committed records do not get past offset " + offset + " of " + partition);
     }
 
-    /** The idempotent producers write once more, with the sequence numbers at which they have stopped. */
+    /** The idempotent producers write once more, with the sequence numbers at which they have stopped. The logs are checked again, as compaction has removed markers meanwhile. */
     void writeAgain() throws InterruptedException {
         for (IdempotentWriter writer : writers) {
             if (!writer.step()) {
                 throw new Violation(writer + " cannot write after a long pause");
             }
         }
+        checkLogs();
     }
 
     long committedTransactions() {

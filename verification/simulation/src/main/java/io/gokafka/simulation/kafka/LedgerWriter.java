@@ -55,10 +55,22 @@ public final class LedgerWriter extends TransactionalApplication {
             if (blunders(2)) {
                 Thread.sleep(Duration.ofMillis(chance.between(0, LONGEST_THOUGHT_MILLIS)));
             }
+            transaction.commitsItsNumberFor(ofOffset);
             client.sendOffset(noMember, ofOffset, transaction.number());
         });
         committed.ifPresent(transaction -> committedOffsets.put(ofOffset, transaction.number()));
         return committed.isPresent();
+    }
+
+    @Override
+    void close() throws InterruptedException {
+        super.close();
+        for (TopicPartition partition : partitions) {
+            history.finalOffset(
+                    name,
+                    partition,
+                    fetcher.committedOffset(name, partition, Session.FOR_EVER).orElseThrow());
+        }
     }
 
     private void checkOffset(TopicPartition partition) throws InterruptedException {

@@ -34,8 +34,8 @@ abstract class TransactionalApplication extends Application {
     private @Nullable TransactionalClient client;
     /** No open transaction of the producer began before this time. */
     private long idleSince;
-    /** An InitProducerId without an answer may fence a later producer. */
-    private boolean hasLostInit;
+    /** Each InitProducerId without an answer may fence one later producer. */
+    private int lostInits;
 
     TransactionalApplication(String name, Library library, Dialer dialer, ClientHistory history, Duration timeout) {
         super(name, library, dialer, history);
@@ -115,7 +115,7 @@ abstract class TransactionalApplication extends Application {
     /** Only a transaction's time-out and a newer producer may fence a producer. */
     private boolean isExplained(Errors error) {
         return OF_A_FENCED_PRODUCER.contains(error)
-                && (hasLostInit || System.nanoTime() - idleSince >= timeout.toNanos());
+                && (System.nanoTime() - idleSince >= timeout.toNanos() || --lostInits >= 0);
     }
 
     private TransactionalClient restart() throws InterruptedException {
@@ -126,7 +126,7 @@ abstract class TransactionalApplication extends Application {
         } catch (Failed failed) {
             throw fresh.session().givesUp(failed.api(), failed.error().orElseThrow());
         }
-        hasLostInit |= fresh.session().unanswered() > 0;
+        lostInits += fresh.session().unanswered();
         client = fresh;
         return fresh;
     }

@@ -73,6 +73,16 @@ class ExactlyOnceTest {
     }
 
     @Test
+    void theOffsetOfACommittedTransactionIsLost() {
+        Transaction transaction = history.begin("t");
+        transaction.commitsItsNumberFor(IN);
+        store(out, transaction.write(OUT));
+        transaction.outcome(Outcome.UNKNOWN);
+        history.finalOffset("t", IN, transaction.number());
+        breaks("the last commit had 1", () -> history.finalOffset("t", IN, 0));
+    }
+
+    @Test
     void aReaderSkipsARecord() {
         store(in, history.write("p", IN));
         store(in, history.write("p", IN));
