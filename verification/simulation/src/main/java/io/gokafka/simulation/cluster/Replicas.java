@@ -41,14 +41,15 @@ final class Replicas {
                 .toList();
     }
 
-    /** Whether each group has three voters or more by the view of each of its replicas, and each voter runs and has a vote on its disk. */
+    /** Whether each group has three voters or more by the view of each of its replicas, and each voter runs and has a vote on its disk. The coordinators' topics count before they exist. */
     boolean surviveALostDisk() {
-        return groups.values().stream()
-                .allMatch(replicas -> replicas.values().stream().allMatch(replica -> {
-                    List<BrokerId> voters = replica.status().voters();
-                    return voters.size() >= SAFE_VOTERS
-                            && voters.stream().allMatch(voter -> hasVoted(replicas.get(voter)));
-                }));
+        return fewestVoters >= SAFE_VOTERS
+                && groups.values().stream()
+                        .allMatch(replicas -> replicas.values().stream().allMatch(replica -> {
+                            List<BrokerId> voters = replica.status().voters();
+                            return voters.size() >= SAFE_VOTERS
+                                    && voters.stream().allMatch(voter -> hasVoted(replicas.get(voter)));
+                        }));
     }
 
     private static boolean hasVoted(SimulatedConsensus.@Nullable ReplicaStatus replica) {

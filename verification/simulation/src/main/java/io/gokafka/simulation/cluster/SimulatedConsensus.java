@@ -114,7 +114,13 @@ final class SimulatedConsensus implements Consensus, Timers {
     /** The open replicas. */
     Map<LogId, ReplicaStatus> replicas() {
         Map<LogId, ReplicaStatus> all = new LinkedHashMap<>();
-        groups.forEach((id, group) -> all.put(id, new ReplicaStatus(group.replica.status(), group.store)));
+        groups.forEach((id, group) -> {
+            try {
+                all.put(id, new ReplicaStatus(group.replica.status(), group.store));
+            } catch (ConsensusException.ReplicaFailed closing) {
+                // the replica is being closed, and counts as gone
+            }
+        });
         return all;
     }
 
