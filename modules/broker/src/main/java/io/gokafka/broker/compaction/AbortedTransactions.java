@@ -39,7 +39,7 @@ public final class AbortedTransactions {
             markers.add(markerOffset);
         }
 
-        /** Those that were added; once. */
+        /** Returns the added transactions. Call this method once. */
         public AbortedTransactions build() {
             return new AbortedTransactions(this);
         }

@@ -88,8 +88,9 @@ final class Compaction {
     }
 
     /**
-     * Lets this replica get rid of aborted transactions although nothing is written. It forgets those that are obsolete. When it is short of room
-     * for them and the mark lies in the active segment, the next entry seals that segment, be it only the next mark.
+     * Lets this replica get rid of aborted transactions although nothing is written. The replica forgets the obsolete transactions.
+     * When room for aborted transactions is short and the mark lies in the active segment, the next entry seals that segment. That entry may
+     * be the next mark.
      *
      * @param usual how the log is kept otherwise
      */

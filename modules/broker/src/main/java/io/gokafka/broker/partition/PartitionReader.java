@@ -117,7 +117,7 @@ public final class PartitionReader {
     }
 
     /**
-     * The aborted transactions that may have records among those that were read from an offset on. The records are not copied.
+     * The aborted transactions that may have records in a slice that was read from an offset on. The records are not copied.
      *
      * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the records were deleted meanwhile, and with them what was known of them;
      *     {@code NO_LEADER}, after which clients read again, when they were compacted meanwhile

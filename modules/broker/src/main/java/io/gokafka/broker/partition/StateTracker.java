@@ -72,7 +72,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
      * Makes one, up to date with the log.
      *
      * @param saver stores images
-     * @param budget is told the sizes of the tables
+     * @param budget counts the sizes of the tables
      */
     StateTracker(
             PartitionLog log,

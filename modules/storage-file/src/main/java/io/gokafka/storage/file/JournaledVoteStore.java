@@ -37,7 +37,7 @@ final class JournaledVoteStore implements VoteStore {
 
     private boolean isClosed;
 
-    /** @param onFailedSync is told when a vote cannot be settled, of which no caller hears */
+    /** @param onFailedSync receives the failure of a background sync of the vote file; no caller waits for that sync */
     JournaledVoteStore(FileVoteStore file, Sharing journal, Consumer<StorageException> onFailedSync) {
         this.onFailedSync = onFailedSync;
         this.file = file;

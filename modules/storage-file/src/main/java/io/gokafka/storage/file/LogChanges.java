@@ -85,7 +85,7 @@ final class LogChanges {
         }
     }
 
-    /** Nobody waits for a sync that settles, so its failure is told here. The next change of the log throws. */
+    /** No caller waits for a background sync, so this method logs the failure. The next change of the log throws. */
     private static void logUnsettled(StorageException failure) {
         LOG.log(
                 System.Logger.Level.ERROR,

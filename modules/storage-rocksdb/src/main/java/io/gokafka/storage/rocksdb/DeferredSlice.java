@@ -39,7 +39,7 @@ final class DeferredSlice implements LogSlice {
     public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
         int from = Math.toIntExact(position);
         int length = (int) Math.min(Math.min(count, PIECE), size - from);
-        if (kept == null && length > RecordBatch.HEADER_SIZE) { // whoever wants the header alone does not go on
+        if (kept == null && length > RecordBatch.HEADER_SIZE) { // a reader of the header alone reads no more
             tryToKeep();
         }
         ByteBuffer whole = kept;
