@@ -1,71 +1,56 @@
 package io.gokafka.api.tls;
 
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import java.util.concurrent.ExecutionException;
+import io.gokafka.api.security.CpuThreads;
+import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Platform threads for TLS handshakes and password hashing. Such work takes up to hundreds of milliseconds in a new JVM. A virtual thread
- * would hold its carrier for that time, and Raft's threads would wait.
+ * The {@link CpuThreads} for TLS handshakes and for password hashing. Such work takes up to hundreds of milliseconds in a new JVM. Each
+ * kind of work has its own threads, so clients cannot delay the handshakes on {@code raft-addr}.
  *
- * <p>Each kind of work has its own threads, so clients cannot delay the handshakes on {@code raft-addr}. Each kind has one thread for each
- * processor, 2 to 4 in all, and runs its tasks in the order of their arrival. At most 4,096 tasks of a kind wait. A task must not wait for
- * a peer.
+ * <p>Name the source of a task where it is known: {@code PASSWORDS.call(List.of(address, user), task)}. Tasks without a source count as one
+ * source. A task must not wait for a peer.
  *
- * <p><b>Lifecycle.</b> The threads are daemons, shared by the whole process. They start on demand and end after a minute without work.
+ * <p><b>Lifecycle.</b> The threads are daemons, shared by the whole process.
  *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class CryptoThreads implements Executor {
     /** For handshakes on connections that carry Raft's messages. */
-    public static final CryptoThreads BROKER_HANDSHAKES = new CryptoThreads("broker handshakes");
+    public static final CryptoThreads BROKER_HANDSHAKES = new CryptoThreads(new CpuThreads("broker handshakes"));
 
     /** For handshakes on the Kafka, gRPC and HTTP ports. */
-    public static final CryptoThreads CLIENT_HANDSHAKES = new CryptoThreads("client handshakes");
+    public static final CryptoThreads CLIENT_HANDSHAKES = new CryptoThreads(new CpuThreads("client handshakes"));
 
-    /** For hashing passwords. */
-    public static final CryptoThreads PASSWORDS = new CryptoThreads("passwords");
+    /** For hashing passwords, and for checking the signatures of tokens. */
+    public static final CryptoThreads PASSWORDS = new CryptoThreads(new CpuThreads("passwords"));
 
-    private static final int MOST_THREADS = 4;
-    private static final int MOST_WAITING = 4096;
-
-    private final String kind;
-    private final ThreadPoolExecutor pool;
-
-    private CryptoThreads(String kind) {
-        this(kind, Math.clamp(Runtime.getRuntime().availableProcessors(), 2, MOST_THREADS), MOST_WAITING);
-    }
+    private final CpuThreads threads;
 
     CryptoThreads(String kind, int threads, int mostWaiting) {
-        this.kind = kind;
-        pool = new ThreadPoolExecutor(
-                threads,
-                threads,
-                1,
-                TimeUnit.MINUTES,
-                new LinkedBlockingQueue<>(mostWaiting),
-                Thread.ofPlatform()
-                        .daemon()
-                        .name(kind.replace(' ', '-') + "-", 0)
-                        .factory());
-        pool.allowCoreThreadTimeOut(true);
+        this(new CpuThreads(kind, threads, mostWaiting));
+    }
+
+    private CryptoThreads(CpuThreads threads) {
+        this.threads = threads;
     }
 
     /**
-     * Runs a task later.
+     * Runs a task later. An accepted task always runs: when the task must leave the full queue, the thread that displaces the task runs it.
      *
      * @throws RejectedExecutionException when too many tasks wait
      */
     @Override
     public void execute(Runnable task) {
-        pool.execute(task);
+        threads.execute(List.of(), task, task);
+    }
+
+    /** As {@link CpuThreads#execute}. */
+    public void execute(List<?> source, Runnable task, Runnable onDrop) {
+        threads.execute(source, task, onDrop);
     }
 
     /**
@@ -75,21 +60,11 @@ public final class CryptoThreads implements Executor {
      *     interrupt flag stays set
      */
     public <T> T call(Supplier<T> task) {
-        FutureTask<T> result = new FutureTask<>(task::get);
-        try {
-            pool.execute(result);
-            return result.get();
-        } catch (RejectedExecutionException _) {
-            throw new RequestException(ErrorCode.OVERLOADED, "too many " + kind + " are waiting; try again later");
-        } catch (InterruptedException _) {
-            result.cancel(false);
-            Thread.currentThread().interrupt();
-            throw new RequestException(ErrorCode.UNAVAILABLE, "interrupted in the queue of " + kind + "; try again");
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
-        }
+        return call(List.of(), task);
+    }
+
+    /** The same for a task of a known source, as {@link CpuThreads#call}. */
+    public <T> T call(List<?> source, Supplier<T> task) {
+        return threads.call(source, task);
     }
 }

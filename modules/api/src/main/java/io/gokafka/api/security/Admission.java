@@ -1,0 +1,203 @@
+package io.gokafka.api.security;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.RequestException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * One connection's place at a {@link PortGuard}. The server tells it how far the connection has come, and the guard closes the connection
+ * when the connection breaks a limit.
+ *
+ * <p><b>Lifecycle.</b> The server calls {@link #closed} when the connection has ended, whoever ended it.
+ *
+ * <p><b>Threading.</b> Safe for use by several threads. Only {@link #computeHandshake} waits.
+ */
+public final class Admission {
+    /** A handshake with a chain of certificates and a login with a usual token fit into this. */
+    static final int USUAL_BYTES = 24 << 10;
+
+    /** A handshake needs up to six tasks. A peer that splits its messages finely must not get more CPU time by that. */
+    static final int MOST_HANDSHAKE_TASKS = 32;
+
+    /** How far a connection has come. It only moves forward. */
+    enum Stage {
+        SILENT,
+        TALKING,
+        HANDSHAKE_ANSWERED,
+        HANDSHAKE_DONE,
+        LOGGED_IN,
+        CLOSED
+    }
+
+    private final PortGuard guard;
+    private final InetSocketAddress remote;
+    private final String network;
+    private final long number;
+    private final long acceptedNanos;
+    private final Runnable close;
+    private final Runnable uncount;
+    private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.SILENT);
+    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicInteger handshakeTasks = new AtomicInteger();
+    private final AtomicBoolean isCounted = new AtomicBoolean(true);
+
+    Admission(
+            PortGuard guard,
+            InetSocketAddress remote,
+            long number,
+            long acceptedNanos,
+            Runnable close,
+            Runnable uncount) {
+        this.guard = guard;
+        this.remote = remote;
+        this.network = networkOf(remote.getAddress());
+        this.number = number;
+        this.acceptedNanos = acceptedNanos;
+        this.close = close;
+        this.uncount = uncount;
+    }
+
+    /** One machine has a whole /64 of IPv6 addresses. */
+    private static String networkOf(InetAddress address) {
+        return address instanceof Inet6Address
+                ? HexFormat.of().formatHex(address.getAddress(), 0, 8)
+                : address.getHostAddress();
+    }
+
+    /** Whether the connection is open and has not logged in. */
+    public boolean isStranger() {
+        return stage().compareTo(Stage.LOGGED_IN) < 0;
+    }
+
+    /**
+     * Counts bytes that came from the socket. After the login this costs one volatile read.
+     *
+     * @return false when the guard has closed the connection, as for more than {@link PortLimits#BYTES_BEFORE_LOGIN}; drop the bytes then
+     */
+    public boolean received(long count) {
+        if (isStranger() && count > 0) {
+            advanceTo(Stage.TALKING);
+            long total = bytes.addAndGet(count);
+            if (total > PortLimits.BYTES_BEFORE_LOGIN) {
+                expel("it has sent more than " + PortLimits.BYTES_BEFORE_LOGIN + " bytes before its login");
+            } else if (total > USUAL_BYTES && total - count <= USUAL_BYTES) {
+                guard.sentMuch(this);
+            }
+        }
+        return stage() != Stage.CLOSED;
+    }
+
+    /**
+     * The executor for the delegated tasks of the connection's {@code SSLEngine}. It never throws: when too many tasks wait, the guard
+     * closes the connection. The tasks of a closed connection are left out.
+     */
+    public Executor handshakes() {
+        return task -> {
+            Runnable overloaded = () -> expel("too many handshakes are waiting");
+            try {
+                guard.limits().handshakes().execute(nextSource(), () -> runIfOpen(task), overloaded);
+            } catch (RejectedExecutionException _) {
+                overloaded.run();
+            }
+        };
+    }
+
+    private void runIfOpen(Runnable task) {
+        if (stage() != Stage.CLOSED) {
+            advanceTo(Stage.HANDSHAKE_ANSWERED);
+            task.run();
+        }
+    }
+
+    /**
+     * The same for a blocking server: runs a step of the handshake and waits for its result. The step also runs when the connection has
+     * been closed, and should return at once then.
+     *
+     * @throws RequestException as {@link CpuThreads#call}
+     */
+    public <T> T computeHandshake(Supplier<T> step) {
+        return guard.limits().handshakes().call(nextSource(), () -> {
+            advanceTo(Stage.HANDSHAKE_ANSWERED);
+            return step.get();
+        });
+    }
+
+    /** A handshake that has begun does not queue again behind the first messages of a flood. */
+    private List<?> nextSource() {
+        int tasks = handshakeTasks.incrementAndGet();
+        if (tasks > MOST_HANDSHAKE_TASKS) {
+            expel("its TLS handshake has more than " + MOST_HANDSHAKE_TASKS + " steps");
+        }
+        return List.of(guard.limits().name(), network, tasks == 1);
+    }
+
+    /** Notes that the TLS handshake is complete. A flood of unfinished handshakes then does not evict this connection. */
+    public void handshakeDone() {
+        advanceTo(Stage.HANDSHAKE_DONE);
+    }
+
+    /**
+     * Notes a login, which ends the deadline and the limit of bytes. Pass {@link Session#ANONYMOUS} when the connection turns out to need no
+     * login. A later call moves the connection to another user.
+     *
+     * @throws RequestException {@code OVERLOADED} when the port has no place for this user, with a message for the client; the connection
+     *     stays a stranger. {@code UNAVAILABLE} when the connection is closed
+     */
+    public void loggedIn(Session session) {
+        guard.loggedIn(this, session);
+    }
+
+    /** Closes the connection, and logs why at a bounded rate. Does nothing when the connection is closed. */
+    public void expel(String why) {
+        guard.expel(this, why);
+    }
+
+    /** Gives the place back. Further calls do nothing. */
+    public void closed() {
+        guard.remove(this);
+        if (isCounted.getAndSet(false)) {
+            uncount.run();
+        }
+    }
+
+    /** The peer's address, as {@code host:port}. */
+    public String remote() {
+        return new HostPort(remote.getAddress().getHostAddress(), remote.getPort()).toString();
+    }
+
+    void disconnect() {
+        close.run();
+    }
+
+    void advanceTo(Stage next) {
+        stage.updateAndGet(now -> now.compareTo(next) < 0 ? next : now);
+    }
+
+    Stage stage() {
+        return Objects.requireNonNull(stage.get());
+    }
+
+    String network() {
+        return network;
+    }
+
+    long number() {
+        return number;
+    }
+
+    long acceptedNanos() {
+        return acceptedNanos;
+    }
+}

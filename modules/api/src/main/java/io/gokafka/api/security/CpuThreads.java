@@ -1,0 +1,215 @@
+package io.gokafka.api.security;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A few platform threads for CPU work whose amount a client chooses: handshakes, hashing, patterns, searches, large requests. A virtual
+ * thread would hold its carrier during such work, and Raft's threads would wait for the carrier. A task must not wait for a peer, for
+ * consensus or for another task.
+ *
+ * <p><b>Fairness.</b> Each task names its <i>source</i>: a list of keys from the general to the specific, such as {@code List.of(user)} or
+ * {@code List.of(port, address)}. Sources take turns of 10 ms, level by level, and a running task is never stopped. So a flood delays only
+ * its own source. When the queue is full, the source with the most waiting tasks loses its newest task.
+ *
+ * <p><b>Share of the machine.</b> Under lasting load, all instances together keep about half of the processors busy: a thread rests after a
+ * task when more threads than that are at work.
+ *
+ * <p><b>Lifecycle.</b> The threads are daemons. They start on demand and end after a minute without work.
+ *
+ * <p><b>Threading.</b> Safe for use by several threads.
+ */
+public final class CpuThreads {
+    private static final int SHARE = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    private static final int MOST_THREADS = 4;
+    private static final int MOST_WAITING = 4096;
+    private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long LONGEST_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** A new thread works for this long without a rest, so that a broker's start and a wave of reconnects are not slowed. */
+    private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The threads of all instances that work or rest. */
+    private static final AtomicInteger BUSY = new AtomicInteger();
+
+    /** The instance that the current thread belongs to. */
+    private static final ScopedValue<CpuThreads> OWNER = ScopedValue.newInstance();
+
+    /** For the costly parts of requests. The source is {@code List.of(user)}. Handshakes and passwords have {@code CryptoThreads}. */
+    public static final CpuThreads REQUESTS = new CpuThreads("costly requests");
+
+    private record Task(Runnable work, Runnable onDrop) {}
+
+    private final String kind;
+    private final int mostThreads;
+    private final int mostWaiting;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition hasWork = lock.newCondition();
+    private final FairQueue<Task> waiting = new FairQueue<>();
+    private int threads;
+    private int idleThreads;
+
+    /**
+     * Makes one thread for every two processors, 1 to 4 in all, and a queue of 4,096 tasks.
+     *
+     * @param kind what the tasks are, in the plural, for messages and the names of threads
+     */
+    public CpuThreads(String kind) {
+        this(kind, Math.min(SHARE, MOST_THREADS), MOST_WAITING);
+    }
+
+    /** The same with other numbers, each 1 or more. */
+    public CpuThreads(String kind, int threads, int mostWaiting) {
+        this.kind = kind;
+        this.mostThreads = threads;
+        this.mostWaiting = mostWaiting;
+    }
+
+    /**
+     * Runs a task later.
+     *
+     * @param onDrop runs instead of the task when the task must leave the full queue for another source; must not block
+     * @throws RejectedExecutionException when the queue is full and this source has the most tasks in it
+     */
+    public void execute(List<?> source, Runnable work, Runnable onDrop) {
+        Task task = new Task(work, onDrop);
+        @Nullable Task dropped = null;
+        lock.lock();
+        try {
+            waiting.add(source, task);
+            if (waiting.size() > mostWaiting + idleThreads) {
+                dropped = waiting.takeFromLongest().item();
+            }
+            hasWork.signal();
+            if (waiting.size() > idleThreads && threads < mostThreads) {
+                Thread.ofPlatform()
+                        .daemon()
+                        .name(kind.replace(' ', '-') + "-" + threads)
+                        .start(() -> ScopedValue.where(OWNER, this).run(this::work));
+                threads++;
+                idleThreads++;
+            }
+        } finally {
+            lock.unlock();
+        }
+        if (task.equals(dropped)) {
+            throw new RejectedExecutionException(overloaded());
+        }
+        if (dropped != null) {
+            dropped.onDrop().run();
+        }
+    }
+
+    /**
+     * Runs a task and waits for its result. What the task throws is thrown here. A call from one of these threads runs the task at once.
+     *
+     * @throws RequestException {@code OVERLOADED} when too many tasks wait; {@code UNAVAILABLE} when the caller is interrupted, whose
+     *     interrupt flag stays set
+     */
+    public <T> T call(List<?> source, Supplier<T> work) {
+        if (OWNER.isBound() && OWNER.get().equals(this)) {
+            return work.get();
+        }
+        FutureTask<T> result = new FutureTask<>(work::get);
+        try {
+            execute(source, result, () -> result.cancel(false));
+            return result.get();
+        } catch (RejectedExecutionException | CancellationException _) {
+            throw new RequestException(ErrorCode.OVERLOADED, overloaded());
+        } catch (InterruptedException _) {
+            result.cancel(false);
+            Thread.currentThread().interrupt();
+            throw new RequestException(ErrorCode.UNAVAILABLE, "interrupted in the queue of " + kind + "; try again");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
+        }
+    }
+
+    private String overloaded() {
+        return "too many " + kind + " are waiting (" + mostWaiting + "); try again later";
+    }
+
+    private void work() {
+        long workedNanos = 0;
+        for (long nanos = runNext(false); nanos >= 0; nanos = runNext(workedNanos > BURST_NANOS)) {
+            workedNanos += nanos;
+        }
+    }
+
+    /** Returns the time that the task took, or -1 when the thread is to end. */
+    private long runNext(boolean mayRest) {
+        FairQueue.@Nullable Entry<Task> next = awaitTask();
+        if (next == null) {
+            return -1;
+        }
+        BUSY.incrementAndGet();
+        long start = System.nanoTime();
+        try {
+            next.item().work().run();
+        } catch (RuntimeException | Error e) {
+            Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
+        }
+        long nanos = System.nanoTime() - start;
+        if (mayRest) {
+            rest(restNanos(nanos, BUSY.get(), SHARE));
+        }
+        BUSY.decrementAndGet();
+        lock.lock();
+        try {
+            waiting.charge(next.source(), nanos);
+            idleThreads++;
+        } finally {
+            lock.unlock();
+        }
+        return nanos;
+    }
+
+    /** The rest after a task that makes {@code busy} threads use {@code share} processors. */
+    static long restNanos(long workedNanos, int busy, int share) {
+        return Math.clamp(workedNanos * (busy - share) / share, 0, LONGEST_REST_NANOS);
+    }
+
+    private static void rest(long nanos) {
+        long end = System.nanoTime() + nanos;
+        for (long left = nanos; left > 0; left = end - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
+    }
+
+    private FairQueue.@Nullable Entry<Task> awaitTask() {
+        lock.lock();
+        try {
+            long left = IDLE_NANOS;
+            while (waiting.size() == 0 && left > 0) {
+                try {
+                    left = hasWork.awaitNanos(left);
+                } catch (InterruptedException _) {
+                    left = 0;
+                }
+            }
+            idleThreads--;
+            if (waiting.size() == 0) {
+                threads--;
+                return null;
+            }
+            return waiting.takeNext();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,243 @@
+package io.gokafka.api.security;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.function.LongSupplier;
+
+/**
+ * The one rule for the connections of every port. A <i>stranger</i> is a connection that has not logged in.
+ *
+ * <ul>
+ *   <li>A stranger has {@link PortLimits#loginTime} and {@link PortLimits#BYTES_BEFORE_LOGIN}. Its handshake runs on bounded threads, in
+ *       turns with other ports and addresses.
+ *   <li>Strangers have places of their own, and a new stranger always gets one. When all places are taken, the address with the most
+ *       strangers loses an old one. So a health probe, which stays a stranger, always gets in.
+ *   <li>Users share {@link PortLimits#connections} places. When all are taken, the user with the most connections loses its newest
+ *       connection to a user with fewer. So one user cannot keep an administrator out.
+ *   <li>Brokers need no place.
+ * </ul>
+ *
+ * <p>The guard does no IO and has no thread, so blocking and non-blocking servers can use it:
+ *
+ * {@snippet :
+ * PortGuard guard = new PortGuard(PortLimits.forClients("http-addr", 256), security, AddressLimit.NONE, System::nanoTime);
+ * // about once a second:
+ * guard.closeOverdue();
+ * // for each accepted connection; close the connection when the result is empty:
+ * Admission admission = guard.admitStranger(remote, endPoint::close).orElseThrow();
+ * admission.received(count);      // after each read from the socket
+ * admission.handshakes();         // the executor for the tasks of the SSLEngine
+ * admission.handshakeDone();
+ * admission.loggedIn(session);    // after each login; not for a health probe
+ * admission.closed();             // always
+ * }
+ *
+ * <p><b>Threading.</b> Safe for use by several threads; nothing waits.
+ */
+public final class PortGuard {
+    /** How many strangers may have sent more than {@link Admission#USUAL_BYTES}. This bounds the memory of unfinished logins. */
+    static final int MOST_LARGE = 64;
+
+    private record Eviction(Admission connection, String why) {}
+
+    private final PortLimits limits;
+    private final Security security;
+    private final AddressLimit byAddress;
+    private final LongSupplier nanos;
+
+    // Guarded by this.
+    private final Strangers strangers = new Strangers();
+    private final Groups<String, Admission> users = new Groups<>();
+    private final Map<Admission, String> userOf = new HashMap<>();
+    private long accepted;
+
+    /**
+     * Makes a guard without connections.
+     *
+     * @param security logs why connections are closed
+     * @param byAddress {@link Security#connections}, or {@link AddressLimit#NONE} for a port that probes or brokers alone need
+     * @param nanos as {@link System#nanoTime}
+     */
+    public PortGuard(PortLimits limits, Security security, AddressLimit byAddress, LongSupplier nanos) {
+        this.limits = limits;
+        this.security = security;
+        this.byAddress = byAddress;
+        this.nanos = nanos;
+    }
+
+    /**
+     * Admits a connection that has to log in. Another stranger may be closed for it.
+     *
+     * @param close closes the connection. Any thread may run it, at most once, also before this method returns; it must not block
+     * @return empty when the address has too many connections; the caller closes the connection then
+     */
+    public Optional<Admission> admitStranger(InetSocketAddress remote, Runnable close) {
+        Optional<Runnable> counted = byAddress.admit(remote.getAddress());
+        if (counted.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Eviction> evictions = new ArrayList<>();
+        Admission admission;
+        synchronized (this) {
+            if (strangers.count() >= limits.strangers()) {
+                evictions.add(evict(
+                        strangers.toEvict(),
+                        "it is the slowest of " + limits.strangers() + " clients that are logging in at "
+                                + limits.name()));
+            }
+            admission = new Admission(this, remote, accepted++, nanos.getAsLong(), close, counted.get());
+            strangers.add(admission);
+        }
+        close(evictions);
+        return Optional.of(admission);
+    }
+
+    /**
+     * Admits a connection that needs no login, as the user {@code ANONYMOUS}. The connection has no deadline.
+     *
+     * @param close as for {@link #admitStranger}
+     * @return empty when the port or the address has too many connections; the caller closes the connection then
+     */
+    public Optional<Admission> admitAnonymous(InetSocketAddress remote, Runnable close) {
+        Optional<Runnable> counted = byAddress.admit(remote.getAddress());
+        if (counted.isEmpty()) {
+            return Optional.empty();
+        }
+        Admission admission;
+        synchronized (this) {
+            admission = new Admission(this, remote, accepted++, nanos.getAsLong(), close, counted.get());
+        }
+        try {
+            admission.loggedIn(Session.ANONYMOUS);
+            return Optional.of(admission);
+        } catch (RequestException _) {
+            admission.closed();
+            return Optional.empty();
+        }
+    }
+
+    /** Closes the strangers whose time to log in is over. The owner of the port calls this about once a second. */
+    public void closeOverdue() {
+        List<Eviction> evictions;
+        synchronized (this) {
+            String why = "it has not logged in at " + limits.name() + " within "
+                    + limits.loginTime().toSeconds() + " s";
+            evictions = strangers
+                    .acceptedUntil(nanos.getAsLong() - limits.loginTime().toNanos())
+                    .stream()
+                    .map(stranger -> evict(stranger, why))
+                    .toList();
+        }
+        close(evictions);
+    }
+
+    /** Closes all strangers without a word in the log, as when the port closes. */
+    public void closeStrangers() {
+        List<Admission> all;
+        synchronized (this) {
+            all = strangers.acceptedUntil(nanos.getAsLong());
+            all.forEach(this::remove);
+        }
+        all.forEach(Admission::disconnect);
+    }
+
+    /** How many connections have not logged in. */
+    public synchronized int strangers() {
+        return strangers.count();
+    }
+
+    /** Whether users have taken all their places. */
+    public synchronized boolean isFull() {
+        return users.size() >= limits.connections();
+    }
+
+    PortLimits limits() {
+        return limits;
+    }
+
+    void loggedIn(Admission connection, Session session) {
+        List<Eviction> evictions = new ArrayList<>();
+        synchronized (this) {
+            if (connection.stage() == Admission.Stage.CLOSED) {
+                throw new RequestException(ErrorCode.UNAVAILABLE, "the connection was closed; connect again");
+            }
+            if (!session.isBroker() && !userOf.containsKey(connection) && isFull()) {
+                evictions.add(makeRoomFor(session.user()));
+            }
+            leavePlace(connection);
+            connection.advanceTo(Admission.Stage.LOGGED_IN);
+            if (!session.isBroker()) {
+                users.add(session.user(), connection);
+                userOf.put(connection, session.user());
+            }
+        }
+        close(evictions);
+    }
+
+    private Eviction makeRoomFor(String user) {
+        SequencedSet<Admission> largest = users.largest(Strangers.byAge());
+        String full = limits.name() + " has " + limits.connections() + " connections, which is its limit";
+        // With a difference of one, two users would evict each other for ever.
+        if (largest.size() <= users.sizeOf(user) + 1) {
+            throw new RequestException(ErrorCode.OVERLOADED, full + "; close some, or try again later");
+        }
+        Admission newest = largest.getLast();
+        return evict(newest, full + ", and user '" + userOf.get(newest) + "' has the most of them");
+    }
+
+    void sentMuch(Admission stranger) {
+        List<Eviction> evictions = new ArrayList<>();
+        synchronized (this) {
+            strangers.addLarge(stranger);
+            if (strangers.countLarge() > MOST_LARGE) {
+                evictions.add(evict(
+                        strangers.largeToEvict(),
+                        "it is the slowest of " + MOST_LARGE + " clients with a large login at " + limits.name()));
+            }
+        }
+        close(evictions);
+    }
+
+    void expel(Admission connection, String why) {
+        synchronized (this) {
+            if (connection.stage() == Admission.Stage.CLOSED) {
+                return;
+            }
+            remove(connection);
+        }
+        close(List.of(new Eviction(connection, why)));
+    }
+
+    synchronized void remove(Admission connection) {
+        leavePlace(connection);
+        connection.advanceTo(Admission.Stage.CLOSED);
+    }
+
+    private void leavePlace(Admission connection) {
+        strangers.remove(connection);
+        String user = userOf.remove(connection);
+        if (user != null) {
+            users.remove(user, connection);
+        }
+    }
+
+    private Eviction evict(Admission connection, String why) {
+        remove(connection);
+        return new Eviction(connection, why);
+    }
+
+    /** Runs without the lock, as it calls the code of the port's owner. */
+    private void close(List<Eviction> evictions) {
+        for (Eviction each : evictions) {
+            security.refused(each.connection().remote(), each.why());
+            each.connection().disconnect();
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.gokafka.api.security;
+
+import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.tls.CryptoThreads;
+import java.time.Duration;
+
+/**
+ * The numbers of one {@link PortGuard}.
+ *
+ * @param name the setting of the port's address, such as {@code http-addr}; for messages
+ * @param connections how many connections of users may be open; 1 or more. Strangers and brokers come on top
+ * @param strangers how many connections may be open without a login; 1 or more
+ * @param loginTime from the accept to the end of the login
+ * @param handshakes the threads that compute the port's TLS handshakes
+ */
+public record PortLimits(String name, int connections, int strangers, Duration loginTime, CryptoThreads handshakes) {
+    /** The largest token that every port takes, in bytes. */
+    public static final int TOKEN_BYTES = 64 << 10;
+
+    /** How many bytes a connection may send before its login. A handshake and the largest token fit twice. */
+    public static final int BYTES_BEFORE_LOGIN = 192 << 10;
+
+    /** The time to log in on the ports of clients. It includes the handshake and the pauses after wrong passwords. */
+    public static final Duration LOGIN_TIME = Duration.ofSeconds(20);
+
+    /** The usual limits of a port for clients: 512 strangers, or a sixteenth of the limit of open files when that is less. */
+    public static PortLimits forClients(String name, int connections) {
+        return new PortLimits(
+                name, connections, FileDescriptors.share(512, 16, 8), LOGIN_TIME, CryptoThreads.CLIENT_HANDSHAKES);
+    }
+}

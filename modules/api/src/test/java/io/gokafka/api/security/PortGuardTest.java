@@ -1,0 +1,162 @@
+package io.gokafka.api.security;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.tls.CryptoThreads;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PortGuardTest {
+    private static final Session BROKER = new Session() {
+        @Override
+        public String user() {
+            return "broker";
+        }
+
+        @Override
+        public boolean isBroker() {
+            return true;
+        }
+    };
+
+    private final List<String> closed = new ArrayList<>();
+    private long nanos;
+    private int counted;
+    private PortGuard guard = guard(8);
+
+    private PortGuard guard(int strangers) {
+        return new PortGuard(
+                new PortLimits("test-addr", 3, strangers, Duration.ofSeconds(20), CryptoThreads.CLIENT_HANDSHAKES),
+                Security.OFF,
+                _ -> {
+                    counted++;
+                    return Optional.of(() -> counted--);
+                },
+                () -> nanos);
+    }
+
+    private static InetSocketAddress at(String address) {
+        return new InetSocketAddress(InetAddress.ofLiteral(address), 1);
+    }
+
+    private Admission stranger(String name, String address) {
+        return guard.admitStranger(at(address), () -> closed.add(name)).orElseThrow();
+    }
+
+    private Admission stranger(String name) {
+        return stranger(name, "127.0.0.1");
+    }
+
+    @Test
+    void strangerIsClosedAtItsDeadlineAndAUserIsNot() {
+        stranger("silent");
+        stranger("user").loggedIn(() -> "alice");
+        assertTrue(guard.admitAnonymous(at("127.0.0.1"), () -> closed.add("anonymous"))
+                .isPresent());
+        nanos += Duration.ofSeconds(19).toNanos();
+        stranger("young");
+        guard.closeOverdue();
+        assertEquals(List.of(), closed);
+        nanos += Duration.ofSeconds(1).toNanos();
+        guard.closeOverdue();
+        guard.closeOverdue();
+        assertEquals(List.of("silent"), closed);
+    }
+
+    @Test
+    void floodFromOneNetworkEvictsItsOwnOldestConnections() {
+        stranger("honest", "127.0.0.2");
+        for (int i = 0; i < 10; i++) {
+            stranger("flood " + i, "2001:db8::" + i);
+        }
+        assertEquals(List.of("flood 0", "flood 1", "flood 2"), closed);
+    }
+
+    @Test
+    void loginInProgressSurvivesAFloodFromItsOwnAddress() {
+        Admission honest = stranger("honest");
+        honest.received(300);
+        for (int i = 0; i < 100; i++) {
+            stranger("silent");
+        }
+        honest.handshakeDone();
+        for (int i = 0; i < 100; i++) {
+            stranger("slow").received(1);
+        }
+        assertTrue(honest.isStranger());
+        assertEquals(8, guard.strangers());
+    }
+
+    @Test
+    void bytesAreBoundedBeforeTheLoginOnly() {
+        Admission talker = stranger("talker");
+        assertTrue(talker.received(PortLimits.BYTES_BEFORE_LOGIN));
+        assertFalse(talker.received(1));
+        Admission user = stranger("user");
+        user.loggedIn(() -> "alice");
+        assertTrue(user.received(1 << 30));
+        assertEquals(List.of("talker"), closed);
+    }
+
+    @Test
+    void fewStrangersMayHoldALargeLogin() {
+        guard = guard(1000);
+        stranger("small").received(Admission.USUAL_BYTES);
+        for (int i = 0; i <= PortGuard.MOST_LARGE; i++) {
+            stranger("large " + i).received(PortLimits.TOKEN_BYTES);
+        }
+        assertEquals(List.of("large 0"), closed);
+    }
+
+    @Test
+    void endlessHandshakeIsClosed() {
+        Admission endless = stranger("endless");
+        for (int i = 0; i <= Admission.MOST_HANDSHAKE_TASKS; i++) {
+            assertEquals(List.of(), closed);
+            endless.computeHandshake(() -> true);
+        }
+        assertEquals(List.of("endless"), closed);
+    }
+
+    @Test
+    void userWithAllPlacesKeepsOutNoBrokerProbeOrAdministrator() {
+        for (int i = 0; i < 3; i++) {
+            stranger("greedy " + i).loggedIn(() -> "greedy");
+        }
+        Admission more = stranger("more");
+        assertEquals(
+                ErrorCode.OVERLOADED,
+                assertThrows(RequestException.class, () -> more.loggedIn(() -> "greedy"))
+                        .code());
+        stranger("broker").loggedIn(BROKER);
+        assertTrue(stranger("probe").received(100));
+        assertEquals(List.of(), closed);
+        stranger("admin").loggedIn(() -> "admin");
+        assertEquals(List.of("greedy 2"), closed);
+        assertThrows(RequestException.class, () -> more.loggedIn(() -> "greedy"));
+    }
+
+    @Test
+    void fullPortWithoutLoginsRefusesTheNewcomerUntilAPlaceIsFree() {
+        List<Admission> open = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            guard.admitAnonymous(at("127.0.0.1"), () -> closed.add("anonymous")).ifPresent(open::add);
+        }
+        assertEquals(3, open.size());
+        open.getFirst().closed();
+        open.getFirst().closed();
+        assertEquals(2, counted);
+        assertTrue(guard.admitAnonymous(at("127.0.0.1"), () -> {}).isPresent());
+        assertEquals(List.of(), closed);
+    }
+}
