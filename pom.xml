@@ -59,6 +59,8 @@
     <slf4j.version>2.0.20</slf4j.version>
     <re2j.version>1.9</re2j.version>
     <nimbus.version>10.10</nimbus.version>
+    <jetty.version>12.1.15</jetty.version>
+    <gson.version>2.15.0</gson.version>
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
     <jcommander.version>3.0</jcommander.version>
@@ -174,7 +176,7 @@
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
-      <!-- What kafka-clients logs goes where the broker's own lines go; without a provider, slf4j complains on stderr. -->
+      <!-- What Jetty and kafka-clients log goes where the broker's own lines go; without a provider, slf4j complains on stderr. -->
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-jdk14</artifactId>
@@ -194,6 +196,11 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

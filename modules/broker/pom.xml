@@ -30,6 +30,16 @@
       <artifactId>nimbus-jose-jwt</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <!-- The root pom does not manage its version: Kafka Connect, in verification/pipeline, needs its own Jetty. -->
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-server</artifactId>
+      <version>${jetty.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-storage-file</artifactId>
       <scope>test</scope>

@@ -73,11 +73,12 @@ rm -f "$lib"/liblz4-java.so # of lz4, plain Java is used
 [ "$platform" != linux-x86_64 ] || codecs=-Dorg.xerial.snappy.use.systemlib=true
 
 # The options are baked in, so that whoever runs bin/java (a profiler, a test) gets the same module graph.
+# JGroups would choose slf4j, which the image has for Jetty; it logs to the JDK's loggers directly.
 "$JAVA_HOME/bin/jlink" \
   --module-path "$boot" \
-  --add-modules "$jdk,io.gokafka.cli,io.gokafka.compression" \
+  --add-modules "$jdk,io.gokafka.cli,io.gokafka.compression,org.slf4j.jul" \
   --no-header-files --no-man-pages --compress=zip-6 \
-  --add-options="--add-modules=ALL-SYSTEM --enable-native-access=io.gokafka.broker,com.github.luben.zstd_jni,snappy.java --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders $codecs" \
+  --add-options="--add-modules=ALL-SYSTEM --enable-native-access=io.gokafka.broker,com.github.luben.zstd_jni,snappy.java --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -Djgroups.use.jdk_logger=true $codecs" \
   --output "$image"
 find "$lib" -type f -exec cp {} "$image/lib/" \;
 

@@ -6,11 +6,13 @@
  */
 module io.gokafka.broker {
     requires transitive io.gokafka.api;
+    requires com.google.gson;
     requires com.google.re2j; // patterns of topic names
-    requires com.nimbusds.jose.jwt; // tokens of OAUTHBEARER, and reading JSON
+    requires com.nimbusds.jose.jwt; // tokens of OAUTHBEARER
     requires io.gokafka.console;
     requires java.logging;
     requires java.management;
+    requires org.eclipse.jetty.server; // the HTTP port
     requires static org.jspecify;
 
     exports io.gokafka.broker;

@@ -5,6 +5,7 @@
  * package, and no other, is open to it. Transports are plugins: nothing here depends on one.
  */
 module io.gokafka.cli {
+    requires com.google.gson;
     requires io.gokafka.api;
     requires io.gokafka.broker;
     requires io.gokafka.client;

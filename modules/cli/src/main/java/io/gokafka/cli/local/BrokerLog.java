@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 
 /** The log of a broker: compact lines on standard error, and libraries heard only when something is wrong. */
 final class BrokerLog {
-    private static final List<String> LIBRARIES = List.of("org.jgroups", "io.grpc", "io.netty", "com.google");
+    private static final List<String> LIBRARIES =
+            List.of("org.jgroups", "io.grpc", "io.netty", "com.google", "org.eclipse.jetty");
 
     /** Held, as the JDK forgets the levels of loggers that nobody holds. */
     @SuppressWarnings("UnusedVariable")
