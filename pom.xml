@@ -506,6 +506,7 @@
         <module>verification/pipeline</module>
         <module>verification/harness</module>
         <module>verification/simulation</module>
+        <module>verification/fuzz</module>
         <module>verification/benchmarks</module>
         <module>verification/microbenchmarks</module>
       </modules>
