@@ -20,6 +20,7 @@ import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.TopicSetting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -150,7 +151,8 @@ public final class ClusterDirectory {
         for (int p = 0; p < topic.partitionCount(); p++) {
             partitions.add(describe(topic, p, reachable, forClient));
         }
-        return new Metadata.Topic(topic.name(), topic.id(), topic.replicationFactor(), topic.configs(), partitions);
+        return new Metadata.Topic(
+                topic.name(), topic.id(), topic.replicationFactor(), TopicSetting.limited(topic.configs()), partitions);
     }
 
     private Metadata.Partition describe(

@@ -2,8 +2,10 @@ package io.gokafka.broker.topic;
 
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.RequestException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -27,6 +29,7 @@ public record TopicSetting(
         String documentation,
         Function<TopicConfig, String> text,
         BiFunction<TopicConfig, String, TopicConfig> change) {
+    private static final String MAX_MESSAGE_BYTES = "max.message.bytes";
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+");
     private static final Pattern SPACE = Pattern.compile("\\s*,\\s*");
 
@@ -82,13 +85,13 @@ public record TopicSetting(
 
     /**
      * Its value as it is told where it was set for a topic: as it was set, so that tools find what they have written, but in the form that
-     * Apache Kafka gives to values of its type, and without units.
+     * Apache Kafka gives to values of its type, and without units. A {@code max.message.bytes} above the largest batch is told as the limit that holds.
      *
      * @param set the value in the topic's settings
      * @param config all settings of the topic
      */
     public String told(String set, TopicConfig config) {
-        String plain = set.strip();
+        String plain = limited(name, set).strip();
         return switch (type) {
             case INT, LONG ->
                 NUMBER.matcher(plain).matches() ? Long.toString(Long.parseLong(plain)) : text.apply(config);
@@ -97,6 +100,23 @@ public record TopicSetting(
             case BOOLEAN -> plain.toLowerCase(Locale.ROOT);
             case STRING -> plain;
         };
+    }
+
+    /** A topic's own settings as clients are told them: {@code max.message.bytes} is at most the limit that holds, as clients size their batches by it. */
+    public static Map<String, String> limited(Map<String, String> configs) {
+        String set = configs.get(MAX_MESSAGE_BYTES);
+        if (set == null || TopicSettings.isAtMost(TopicSettings.LARGEST_BATCH, set)) {
+            return configs;
+        }
+        Map<String, String> told = new HashMap<>(configs);
+        told.put(MAX_MESSAGE_BYTES, limited(MAX_MESSAGE_BYTES, set));
+        return told;
+    }
+
+    private static String limited(String name, String set) {
+        return name.equals(MAX_MESSAGE_BYTES) && !TopicSettings.isAtMost(TopicSettings.LARGEST_BATCH, set)
+                ? Long.toString(TopicSettings.LARGEST_BATCH)
+                : set;
     }
 
     /** Whether its value is a list, separated by commas. */
