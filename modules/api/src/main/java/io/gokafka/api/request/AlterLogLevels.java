@@ -12,13 +12,13 @@ import java.util.Map;
 public record AlterLogLevels(Map<String, String> levels, boolean validateOnly)
         implements Request<AlterLogLevels.Result> {
     public AlterLogLevels {
-        levels = Map.copyOf(levels);
+        levels = Copies.of(levels);
     }
 
     /** The levels afterwards: of {@code root}, of gokafka's packages, and of all loggers that were changed. */
     public record Result(Map<String, String> levels) implements Response {
         public Result {
-            levels = Map.copyOf(levels);
+            levels = Copies.of(levels);
         }
     }
 }

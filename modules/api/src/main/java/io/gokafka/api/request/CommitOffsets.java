@@ -24,7 +24,7 @@ public record CommitOffsets(
     }
 
     public CommitOffsets {
-        offsets = Map.copyOf(offsets);
+        offsets = Copies.of(offsets);
     }
 
     /**
@@ -57,7 +57,7 @@ public record CommitOffsets(
      */
     public record Result(Map<TopicPartition, Failure> failures) implements Response {
         public Result {
-            failures = Map.copyOf(failures);
+            failures = Copies.of(failures);
         }
 
         /** All are stored. */

@@ -24,7 +24,7 @@ public record CreateTopic(
         List<List<BrokerId>> assignments)
         implements Request<CreateTopic.Result> {
     public CreateTopic {
-        configs = Map.copyOf(configs);
+        configs = Copies.of(configs);
         assignments = assignments.stream().map(List::copyOf).toList();
     }
 

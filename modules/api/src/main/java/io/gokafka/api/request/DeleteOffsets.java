@@ -12,7 +12,7 @@ import java.util.Set;
  */
 public record DeleteOffsets(String group, Set<TopicPartition> partitions) implements Request<DeleteOffsets.Result> {
     public DeleteOffsets {
-        partitions = Set.copyOf(partitions);
+        partitions = Copies.of(partitions);
     }
 
     /**
@@ -22,7 +22,7 @@ public record DeleteOffsets(String group, Set<TopicPartition> partitions) implem
      */
     public record Result(Map<TopicPartition, Failure> failures) implements Response {
         public Result {
-            failures = Map.copyOf(failures);
+            failures = Copies.of(failures);
         }
     }
 }

@@ -37,8 +37,8 @@ public record FetchOffsets(
     public record Result(Map<TopicPartition, CommittedOffset> offsets, Set<TopicPartition> unstable)
             implements Response {
         public Result {
-            offsets = Map.copyOf(offsets);
-            unstable = Set.copyOf(unstable);
+            offsets = Copies.of(offsets);
+            unstable = Copies.of(unstable);
         }
 
         /** All are stable. */

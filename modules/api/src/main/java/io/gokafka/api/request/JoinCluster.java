@@ -27,7 +27,7 @@ public record JoinCluster(
         Optional<String> rack)
         implements Request<JoinCluster.Result> {
     public JoinCluster {
-        endpoints = Map.copyOf(endpoints);
+        endpoints = Copies.of(endpoints);
     }
 
     /** Of a broker without a rack. */

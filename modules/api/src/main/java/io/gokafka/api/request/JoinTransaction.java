@@ -37,7 +37,7 @@ public record JoinTransaction(
      */
     public record Result(long number, Map<TopicPartition, Failure> failures) implements Response {
         public Result {
-            failures = Map.copyOf(failures);
+            failures = Copies.of(failures);
         }
     }
 }

@@ -51,8 +51,8 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
             brokers = List.copyOf(brokers);
             metadataVoters = List.copyOf(metadataVoters);
             topics = List.copyOf(topics);
-            failures = Map.copyOf(failures);
-            failuresById = Map.copyOf(failuresById);
+            failures = Copies.of(failures);
+            failuresById = Copies.of(failuresById);
         }
 
         /** An answer to a question that has no ids. */
@@ -84,7 +84,7 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
     public record Topic(
             String name, UUID id, int replicationFactor, Map<String, String> configs, List<Partition> partitions) {
         public Topic {
-            configs = Map.copyOf(configs);
+            configs = Copies.of(configs);
             partitions = List.copyOf(partitions);
         }
     }

@@ -25,7 +25,7 @@ public record SyncGroup(
         Map<String, byte[]> assignments)
         implements Request<SyncGroup.Result> {
     public SyncGroup {
-        assignments = Map.copyOf(assignments);
+        assignments = Copies.of(assignments);
     }
 
     /**

@@ -48,7 +48,6 @@ public final class BrokerSecurity implements AutoCloseable {
     private final BrokerId self;
     private final boolean autoCreate;
     private final Optional<Certificates> certificates;
-    private final Optional<AuditFile> auditFile;
     private final Audit audit;
     private final Users users;
     private final Authorizer authorizer;
@@ -74,7 +73,7 @@ public final class BrokerSecurity implements AutoCloseable {
         certificates = hasTls ? Optional.of(new Certificates(settings, clock)) : Optional.empty();
         users = new Users(
                 settings.get(SecurityKeys.INITIAL_USERS).map(Users::read).orElse(Map.of()), () -> image.get());
-        auditFile = settings.get(SecurityKeys.AUDIT_LOG)
+        Optional<AuditFile> auditFile = settings.get(SecurityKeys.AUDIT_LOG)
                 .map(file ->
                         new AuditFile(config.dataDirectory().resolve(file), settings.get(SecurityKeys.AUDIT_FORMAT)));
         audit = new Audit(auditFile, clock);
@@ -98,7 +97,7 @@ public final class BrokerSecurity implements AutoCloseable {
                 quotas,
                 perAddress == 0 ? AddressLimit.NONE : new AddressCounts(perAddress, audit));
         certificates.ifPresent(files -> workers.add(Worker.start("tls-files", RELOAD, files::reload)));
-        auditFile.ifPresent(file -> workers.add(Worker.start("audit-log", AUDIT_FLUSH, file::flush)));
+        auditFile.ifPresent(_ -> workers.add(Worker.start("audit-log", AUDIT_FLUSH, audit::flush)));
     }
 
     /** An operator who names a certificate believes the broker to be secured. */
@@ -178,6 +177,6 @@ public final class BrokerSecurity implements AutoCloseable {
     @Override
     public void close() {
         workers.forEach(Worker::close);
-        auditFile.ifPresent(AuditFile::close);
+        audit.close();
     }
 }

@@ -22,6 +22,11 @@ public final class Printable {
         return printable(message, MAX_MESSAGE);
     }
 
+    /** A text that must not be cut. */
+    public static String whole(String text) {
+        return printable(text, Integer.MAX_VALUE);
+    }
+
     private static String printable(String text, int most) {
         if (text.length() <= most && text.codePoints().noneMatch(Printable::acts)) {
             return text;
@@ -36,7 +41,7 @@ public final class Printable {
                 shown.append("\\u{%x}".formatted(c));
             }
         });
-        return text.codePointCount(0, text.length()) <= most
+        return text.length() <= 2L * most && text.codePointCount(0, text.length()) <= most
                 ? shown.toString()
                 : shown.append("...").toString();
     }

@@ -10,12 +10,13 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.security.audit.ChangeKind;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * One client with one request. A method that needs a right throws {@link RequestException} when the client lacks it, and returns this.
@@ -40,8 +41,9 @@ record Asker(RequestContext client, String kind, Authorizer authorizer, Requests
     /** The refusals of those partitions on whose topics the client lacks a right. */
     Map<TopicPartition, Failure> check(Operation operation, Collection<TopicPartition> partitions) {
         Map<TopicPartition, Failure> refused = new HashMap<>();
-        partitions.forEach(
-                each -> check(Right.topic(operation, each.topic())).ifPresent(why -> refused.put(each, why)));
+        Map<String, Optional<Failure>> byTopic = new HashMap<>();
+        partitions.forEach(each -> byTopic.computeIfAbsent(each.topic(), topic -> check(Right.topic(operation, topic)))
+                .ifPresent(why -> refused.put(each, why)));
         return refused;
     }
 
@@ -53,21 +55,35 @@ record Asker(RequestContext client, String kind, Authorizer authorizer, Requests
         return this;
     }
 
-    /** Needs a right for a change, which is written down each time. */
-    Asker changes(Right right, String detail) {
-        authorizer.requireForChange(client, right, kind, List.of(detail));
+    /** Needs a right for a change, writes the change down, and passes it on. */
+    <R extends Response> CompletableFuture<R> change(Right right, Request<R> request) {
+        return changes(right, Changes.of(request)).ask(request);
+    }
+
+    /** Needs a right for a change, and writes each part down. A refusal takes only the first part. */
+    Asker changes(Right right, Stream<String> parts) {
+        if (!has(right)) {
+            throw authorizer
+                    .refuse(client, right, kind, parts.findFirst().orElse(""))
+                    .toException();
+        }
+        return record(right, parts, ChangeKind.ADMIN);
+    }
+
+    /** Writes a change down for which the right was checked. */
+    Asker record(Right right, Stream<String> parts, ChangeKind changeKind) {
+        authorizer.record(client, right, kind, parts, changeKind);
         return this;
     }
 
     /** What a client without a login left among the users and rules would stay when security becomes required. */
-    Asker changesSecurity(List<String> parts) {
+    <R extends Response> CompletableFuture<R> changeSecurity(Request<R> request) {
         Right right = Right.cluster(Operation.ALTER);
         if (authorizer.mode() != SecurityMode.OFF && authorizer.isUnchecked(client)) {
             throw refusal(
                     right, "only an administrator who has logged in may change users and rules: add --command-config");
         }
-        authorizer.requireForChange(client, right, kind, parts);
-        return this;
+        return change(right, request);
     }
 
     /** No rule allows this. */

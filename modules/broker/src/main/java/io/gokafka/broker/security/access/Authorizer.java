@@ -14,10 +14,13 @@ import io.gokafka.api.security.Session;
 import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.security.audit.Audit;
 import io.gokafka.broker.security.audit.AuditEvent;
+import io.gokafka.broker.security.audit.ChangeKind;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Who has which right. Brokers and super users have all. So have clients without a login until security is required, as they had before it
@@ -82,13 +85,21 @@ public final class Authorizer implements Rights {
         return Optional.empty();
     }
 
-    /** Checks the right for a change, and writes each of its parts down. */
-    void requireForChange(RequestContext client, Right right, String request, List<String> parts) {
-        if (!has(client, right)) {
-            throw refuse(client, right, request, parts.isEmpty() ? "" : parts.getFirst())
-                    .toException();
+    /** Whether changes are written down. */
+    boolean audits() {
+        return audit.isOn();
+    }
+
+    /** Writes each part of an allowed change down; fails as {@link Audit#change}. */
+    void record(RequestContext client, Right right, String request, Stream<String> parts, ChangeKind kind) {
+        if (!audit.isOn()) {
+            return;
         }
-        parts.forEach(part -> audit.change(event(true, client, right, request, part)));
+        // Only the first line has a very long name whole, or the lines would grow with the square of the request.
+        Right shown = right;
+        for (Iterator<String> each = parts.iterator(); each.hasNext(); shown = shortened(right)) {
+            audit.change(event(true, client, shown, request, each.next()), kind);
+        }
     }
 
     /** Logs a refusal. The client's message is the same whether the resource exists or not, and names no rule. */
@@ -102,8 +113,13 @@ public final class Authorizer implements Rights {
         };
         return Failure.of(
                 code,
-                Printable.message("user '" + client.session().user() + "' lacks the right " + right
+                Printable.message("user '" + client.session().user() + "' lacks the right " + shortened(right)
                         + "; an administrator gives it by 'gokafka acls allow'"));
+    }
+
+    /** One long name can stand for very many parts of a request. */
+    private static Right shortened(Right right) {
+        return new Right(right.operation(), right.type(), Printable.text(right.name()));
     }
 
     /** The verdict with its reason, for an administrator. */

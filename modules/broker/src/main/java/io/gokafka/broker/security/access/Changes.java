@@ -1,73 +1,236 @@
 package io.gokafka.broker.security.access;
 
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AlterAcls;
+import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
+import io.gokafka.api.request.CheckAccess;
+import io.gokafka.api.request.ClassicHeartbeat;
+import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DeleteGroup;
+import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DeleteRecords;
+import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeAcls;
+import io.gokafka.api.request.DescribeBroker;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.DescribeLogs;
+import io.gokafka.api.request.DescribeProducers;
+import io.gokafka.api.request.DescribeQuotas;
+import io.gokafka.api.request.DescribeReplicas;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeTransaction;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.request.ElectLeader;
+import io.gokafka.api.request.EndOfTerm;
+import io.gokafka.api.request.EndTransaction;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.FindTransactionCoordinator;
+import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.JoinCluster;
+import io.gokafka.api.request.JoinGroup;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.LeaveGroup;
+import io.gokafka.api.request.ListConfiguredGroups;
+import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.ListReassignments;
+import io.gokafka.api.request.ListTransactions;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ReassignPartition;
+import io.gokafka.api.request.RemoveBroker;
+import io.gokafka.api.request.ReportLeaders;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.SyncGroup;
+import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.ScramMechanism;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What a request is to change, in words for the audit log. Pure. */
+/**
+ * What a request is to change, in words for the audit log. The switch has no default, so a new kind of request does not compile until it
+ * stands here. Pure.
+ */
 final class Changes {
+    /** No name or value of more characters can be stored. */
+    private static final int LONGEST_TEXT = 65_535;
+
     private Changes() {}
 
-    static String of(CreateTopic request) {
-        return trial(request.validateOnly()) + "topic '" + request.name() + "'"
-                + (request.configs().isEmpty() ? "" : " with " + request.configs());
+    /** One text for each line of the audit log; none when the request is no change. The texts are made as they are taken. */
+    static Stream<String> of(Request<?> request) {
+        return switch (request) {
+            case CreateTopic r ->
+                Stream.concat(
+                                Stream.of(topic(r)),
+                                r.configs().entrySet().stream()
+                                        .map(each -> "topic '" + cut(r.name(), 255) + "': set "
+                                                + setting(each.getKey(), Optional.of(each.getValue()))))
+                        .map(trial(r.validateOnly())::concat);
+            case DeleteTopic r -> Stream.of(r.id().map(id -> "topic id " + id).orElse(""));
+            case CreatePartitions r ->
+                Stream.of(trial(r.validateOnly()) + r.total() + " partitions" + placed(r.assignments()));
+            case DeleteRecords r ->
+                Stream.of("partition " + r.partition()
+                        + (r.offset() == DeleteRecords.HIGH_WATERMARK
+                                ? ", all records"
+                                : " before offset " + r.offset()));
+            case AlterTopicConfig r -> settings(r.changes(), r.replace(), r.validateOnly());
+            case AlterGroupConfig r -> settings(r.changes(), r.replace(), r.validateOnly());
+            case AlterLogLevels r ->
+                r.levels().entrySet().stream()
+                        .map(each -> trial(r.validateOnly()) + setting(each.getKey(), Optional.of(each.getValue())));
+            case AlterQuotas r ->
+                Stream.of(trial(r.validateOnly()) + r.entity() + ": set " + r.set() + ", remove " + r.remove());
+            case AlterUser r -> Stream.of(user(r));
+            case AlterAcls r ->
+                Stream.concat(
+                        r.remove().stream().map(filter -> "remove: " + text(filter)),
+                        r.add().stream().map(acl -> "add: " + acl));
+            case ElectLeader r ->
+                Stream.of((r.unclean() ? "unclean" : "preferred") + " leader for " + r.topic() + "-" + r.partition());
+            case ReassignPartition r ->
+                Stream.of(r.topic() + "-" + r.partition()
+                        + r.replicas().map(replicas -> " to " + replicas).orElse(" stays"));
+            case RemoveBroker r -> Stream.of((r.cancel() ? "keep " : "remove ") + r.id());
+            case JoinCluster r ->
+                Stream.of("broker " + r.id() + " at " + new TreeMap<>(r.endpoints())
+                        + r.rack().map(" in rack "::concat).orElse(""));
+            case WriteMarkers r ->
+                r.markers().stream()
+                        .map(marker -> (marker.commits() ? "commit" : "abort") + " the transaction of producer "
+                                + marker.producer().id() + ", epoch "
+                                + marker.producer().epoch() + ", in " + partition(marker.partition()));
+            case DeleteGroup _ -> Stream.of("");
+            case DeleteOffsets r -> r.partitions().stream().map(Changes::partition);
+            case LeaveGroup r -> r.members().stream().map(Changes::member);
+            // A member commits what it has read. An operator's reset has no member and no transaction.
+            case CommitOffsets r -> r.member().isPresent() || r.transaction().isPresent() ? Stream.empty() : offsets(r);
+
+            // The daily work of producers, consumers and brokers.
+            case Produce _,
+                    InitProducer _,
+                    JoinTransaction _,
+                    EndTransaction _,
+                    JoinGroup _,
+                    SyncGroup _,
+                    ClassicHeartbeat _,
+                    GroupHeartbeat _,
+                    ReportLeaders _ -> Stream.empty();
+
+            // Questions. TopicRules writes a topic down that its first use creates.
+            case CheckAccess _,
+                    DescribeAcls _,
+                    DescribeBroker _,
+                    DescribeConfig _,
+                    DescribeGroup _,
+                    DescribeLogs _,
+                    DescribeProducers _,
+                    DescribeQuotas _,
+                    DescribeReplicas _,
+                    DescribeStatus _,
+                    DescribeTransaction _,
+                    DescribeUsage _,
+                    DescribeUsers _,
+                    EndOfTerm _,
+                    Fetch _,
+                    FetchOffsets _,
+                    FindCoordinator _,
+                    FindTransactionCoordinator _,
+                    ListConfiguredGroups _,
+                    ListGroups _,
+                    ListOffsets _,
+                    ListReassignments _,
+                    ListTransactions _,
+                    Metadata _ -> Stream.empty();
+        };
     }
 
-    static String of(CreatePartitions request) {
-        return trial(request.validateOnly()) + request.total() + " partitions";
+    private static String topic(CreateTopic request) {
+        return "topic '" + request.name() + "'"
+                + (request.partitions() == 0 ? "" : ", " + request.partitions() + " partitions")
+                + (request.replicationFactor() == 0 ? "" : ", replication factor " + request.replicationFactor())
+                + placed(request.assignments());
     }
 
-    static String of(DeleteRecords request) {
-        return "partition " + request.partition()
-                + (request.offset() == DeleteRecords.HIGH_WATERMARK
-                        ? ", all records"
-                        : " before offset " + request.offset());
+    private static String placed(List<List<BrokerId>> assignments) {
+        return assignments.isEmpty() ? "" : " on " + assignments;
     }
 
-    static String of(ElectLeader request) {
-        return (request.unclean() ? "unclean" : "preferred") + " leader for " + request.topic() + "-"
-                + request.partition();
-    }
-
-    static String of(ReassignPartition request) {
-        return request.topic() + "-" + request.partition()
-                + request.replicas().map(replicas -> " to " + replicas).orElse(" stays");
-    }
-
-    static String of(AlterQuotas request) {
-        return trial(request.validateOnly()) + request.entity() + ": set " + request.set() + ", remove "
-                + request.remove();
-    }
-
-    static String of(AlterUser request) {
-        return (request.set().isEmpty() ? "remove" : "set") + " the password of user '" + request.name() + "'";
-    }
-
-    static List<String> of(AlterAcls request) {
+    /** Each setting has a line of its own, so that a value cannot pose as another setting. */
+    private static Stream<String> settings(
+            List<AlterTopicConfig.Change> changes, boolean replace, boolean validateOnly) {
         return Stream.concat(
-                        request.remove().stream().map(filter -> "remove: " + text(filter)),
-                        request.add().stream().map(acl -> "add: " + acl))
-                .toList();
+                        replace ? Stream.of("delete all settings") : Stream.empty(),
+                        changes.stream()
+                                .map(change ->
+                                        lower(change.operation()) + " " + setting(change.name(), change.value())))
+                .map(trial(validateOnly)::concat);
     }
 
-    static String ofSettings(List<AlterTopicConfig.Change> changes, boolean validateOnly) {
-        return changes.stream()
-                .map(change -> lower(change.operation()) + " " + change.name()
-                        + change.value().map("="::concat).orElse(""))
-                .collect(Collectors.joining(", ", trial(validateOnly), ""));
+    private static String setting(String name, Optional<String> value) {
+        return cut(name, LONGEST_TEXT)
+                + value.map(text -> "=" + cut(text, LONGEST_TEXT)).orElse("");
+    }
+
+    private static String user(AlterUser request) {
+        List<String> set = request.set().stream()
+                .map(each -> each.mechanism().saslName())
+                .distinct()
+                .toList();
+        List<String> removed = request.remove().stream()
+                .map(ScramMechanism::saslName)
+                .distinct()
+                .toList();
+        return (set.isEmpty() ? "remove" : "set") + " the password of user '" + request.name() + "'"
+                + (set.isEmpty() ? "" : ", set " + set) + (removed.isEmpty() ? "" : ", remove " + removed);
+    }
+
+    private static String member(LeaveGroup.Member member) {
+        return "remove member '" + member.id() + "'"
+                + member.instanceId().map(id -> ", instance '" + id + "'").orElse("")
+                + (member.reason().isEmpty() ? "" : ": " + member.reason());
+    }
+
+    /** One line for each topic. */
+    private static Stream<String> offsets(CommitOffsets request) {
+        Map<String, StringJoiner> byTopic = new LinkedHashMap<>();
+        new TreeMap<>(request.offsets())
+                .forEach((partition, offset) -> byTopic.computeIfAbsent(
+                                partition.topic(),
+                                topic -> new StringJoiner(", ", "offsets of topic '" + topic + "': ", ""))
+                        .add(partition.partition() + "=" + offset.offset()));
+        return byTopic.values().stream().map(StringJoiner::toString);
+    }
+
+    /** A request names a topic once for many partitions. No topic has a longer name. */
+    private static String partition(TopicPartition partition) {
+        return cut(partition.topic(), 255) + "-" + partition.partition();
+    }
+
+    private static String cut(String text, int most) {
+        return text.length() <= most ? text : text.substring(0, most) + "...";
     }
 
     private static String text(AclFilter filter) {

@@ -11,6 +11,7 @@ import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.security.audit.ChangeKind;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,21 +35,34 @@ final class GroupRules {
                         result.assignment().map(partitions -> visible(partitions, who))));
     }
 
-    static CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request, Asker who) {
+    static CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request, Asker who, Resets resets) {
         request.transaction()
                 .ifPresent(in -> who.needs(
                         Right.transaction(Operation.WRITE, in.transaction().transactionalId())));
         Map<TopicPartition, Failure> refused =
                 who.check(Operation.READ, request.offsets().keySet());
         if (refused.isEmpty()) {
-            return who.ask(request);
+            return store(request, who, resets);
         }
         Map<TopicPartition, CommittedOffset> allowed = new HashMap<>(request.offsets());
         allowed.keySet().removeAll(refused.keySet());
         return allowed.isEmpty()
                 ? CompletableFuture.completedFuture(new CommitOffsets.Result(refused))
-                : who.ask(new CommitOffsets(request.group(), request.member(), allowed, request.transaction()))
+                : store(
+                                new CommitOffsets(request.group(), request.member(), allowed, request.transaction()),
+                                who,
+                                resets)
                         .thenApply(result -> new CommitOffsets.Result(both(refused, result.failures())));
+    }
+
+    private static CompletableFuture<CommitOffsets.Result> store(CommitOffsets request, Asker who, Resets resets) {
+        boolean mayBeReset = request.member().isEmpty()
+                && who.authorizer().audits()
+                && resets.mayBeReset(who.client(), request.group());
+        if (mayBeReset) {
+            who.record(Right.group(Operation.READ, request.group()), Changes.of(request), ChangeKind.GROUP);
+        }
+        return who.ask(request);
     }
 
     static CompletableFuture<DeleteOffsets.Result> deleteOffsets(DeleteOffsets request, Asker who) {
@@ -68,7 +82,7 @@ final class GroupRules {
         return who.ask(request).thenApply(result -> {
             Map<TopicPartition, CommittedOffset> offsets = new HashMap<>(result.offsets());
             offsets.keySet().removeIf(each -> !who.sees(each.topic()));
-            return new FetchOffsets.Result(offsets, Set.copyOf(visible(result.unstable(), who)));
+            return new FetchOffsets.Result(offsets, new HashSet<>(visible(result.unstable(), who)));
         });
     }
 

@@ -36,7 +36,7 @@ public final class GuardedRequests implements Requests {
             Predicate<RequestContext> isPeer) {
         this.broker = broker;
         this.authorizer = authorizer;
-        this.rules = new RequestRules(new TopicRules(topics, autoCreate));
+        this.rules = new RequestRules(new TopicRules(topics, autoCreate), new Resets());
         this.isPeer = isPeer;
     }
 

@@ -23,7 +23,7 @@ public final class Hosts {
     }
 
     /** Whether the host of a rule stands for a client's. Spellings of one IPv6 address are the same. */
-    static boolean covers(String ofRule, String host) {
+    public static boolean covers(String ofRule, String host) {
         if (ofRule.equals(Acl.ANY)) {
             return true;
         }

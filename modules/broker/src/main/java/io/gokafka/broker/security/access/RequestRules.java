@@ -70,14 +70,14 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.api.security.Right;
-import java.util.List;
+import io.gokafka.broker.security.audit.ChangeKind;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The rights that each request needs, as in Apache Kafka; {@code docs/security.md} has them as a table. The switch has no default, so a new
  * kind of request does not compile until it stands here.
  */
-record RequestRules(TopicRules topics) {
+record RequestRules(TopicRules topics, Resets resets) {
     /** Passes on what is allowed; throws {@link RequestException} when nothing is. */
     CompletableFuture<? extends Response> apply(Request<?> request, Asker who) {
         return switch (request) {
@@ -89,34 +89,28 @@ record RequestRules(TopicRules topics) {
                         .ask(r);
             case EndOfTerm r -> who.needs(topic(DESCRIBE, r.topic())).ask(r);
             case DescribeProducers r -> who.needs(topic(READ, r.topic())).ask(r);
-            case CreateTopic r ->
-                who.changes(TopicRules.toCreate(r.name(), who), Changes.of(r)).ask(r);
+            case CreateTopic r -> who.change(TopicRules.toCreate(r.name(), who), r);
             case DeleteTopic r -> topics.delete(r, who);
-            case DeleteRecords r ->
-                who.changes(topic(DELETE, r.topic()), Changes.of(r)).ask(r);
-            case CreatePartitions r ->
-                who.changes(topic(ALTER, r.topic()), Changes.of(r)).ask(r);
-            case AlterTopicConfig r ->
-                who.changes(topic(ALTER_CONFIGS, r.topic()), Changes.ofSettings(r.changes(), r.validateOnly()))
-                        .ask(r);
+            case DeleteRecords r -> who.change(topic(DELETE, r.topic()), r);
+            case CreatePartitions r -> who.change(topic(ALTER, r.topic()), r);
+            case AlterTopicConfig r -> who.change(topic(ALTER_CONFIGS, r.topic()), r);
             case DescribeConfig r -> who.needs(toDescribe(r.resource())).ask(r);
 
             case FindCoordinator r -> who.needs(group(DESCRIBE, r.group())).ask(r);
             case JoinGroup r -> who.needs(group(READ, r.group())).ask(r);
             case SyncGroup r -> who.needs(group(READ, r.group())).ask(r);
             case ClassicHeartbeat r -> who.needs(group(READ, r.group())).ask(r);
-            case LeaveGroup r -> who.needs(group(READ, r.group())).ask(r);
+            case LeaveGroup r ->
+                who.needs(group(READ, r.group()))
+                        .record(group(READ, r.group()), Changes.of(r), ChangeKind.GROUP)
+                        .ask(r);
             case GroupHeartbeat r -> GroupRules.heartbeat(r, who.needs(group(READ, r.group())));
-            case CommitOffsets r -> GroupRules.commit(r, who.needs(group(READ, r.group())));
+            case CommitOffsets r -> GroupRules.commit(r, who.needs(group(READ, r.group())), resets);
             case FetchOffsets r -> GroupRules.offsets(r, who.needs(group(DESCRIBE, r.group())));
             case DescribeGroup r -> GroupRules.describe(r, who.needs(group(DESCRIBE, r.group())));
-            case DeleteOffsets r ->
-                GroupRules.deleteOffsets(
-                        r, who.changes(group(DELETE, r.group()), r.partitions().toString()));
-            case DeleteGroup r -> who.changes(group(DELETE, r.group()), "").ask(r);
-            case AlterGroupConfig r ->
-                who.changes(group(ALTER_CONFIGS, r.group()), Changes.ofSettings(r.changes(), r.validateOnly()))
-                        .ask(r);
+            case DeleteOffsets r -> GroupRules.deleteOffsets(r, who.changes(group(DELETE, r.group()), Changes.of(r)));
+            case DeleteGroup r -> who.change(group(DELETE, r.group()), r);
+            case AlterGroupConfig r -> who.change(group(ALTER_CONFIGS, r.group()), r);
             case ListGroups r -> GroupRules.list(r, who);
 
             case InitProducer r -> TransactionRules.init(r, who);
@@ -128,11 +122,7 @@ record RequestRules(TopicRules topics) {
             case DescribeTransaction r ->
                 TransactionRules.describe(r, who.needs(transaction(DESCRIBE, r.transactionalId())));
             case ListTransactions r -> TransactionRules.list(r, who);
-            case WriteMarkers r ->
-                who.changes(
-                                who.either(cluster(CLUSTER_ACTION), cluster(ALTER)),
-                                r.markers().toString())
-                        .ask(r);
+            case WriteMarkers r -> who.change(who.either(cluster(CLUSTER_ACTION), cluster(ALTER)), r);
 
             case DescribeBroker _,
                     DescribeLogs _,
@@ -144,23 +134,26 @@ record RequestRules(TopicRules topics) {
                     CheckAccess _ -> who.needs(cluster(DESCRIBE)).ask(request);
             case ListConfiguredGroups _, DescribeQuotas _ ->
                 who.needs(cluster(DESCRIBE_CONFIGS)).ask(request);
-            case ElectLeader r -> who.changes(cluster(ALTER), Changes.of(r)).ask(r);
-            case ReassignPartition r ->
-                who.changes(cluster(ALTER), Changes.of(r)).ask(r);
-            case RemoveBroker r ->
-                who.changes(cluster(ALTER), (r.cancel() ? "keep " : "remove ") + r.id())
-                        .ask(r);
-            case AlterQuotas r ->
-                who.changes(cluster(ALTER_CONFIGS), Changes.of(r)).ask(r);
+            case ElectLeader r -> who.change(cluster(ALTER), r);
+            case ReassignPartition r -> who.change(cluster(ALTER), r);
+            case RemoveBroker r -> who.change(cluster(ALTER), r);
+            case AlterQuotas r -> who.change(cluster(ALTER_CONFIGS), r);
             case AlterLogLevels r
             when r.levels().isEmpty() -> who.needs(cluster(DESCRIBE_CONFIGS)).ask(r);
-            case AlterLogLevels r ->
-                who.changes(cluster(ALTER_CONFIGS), r.levels().toString()).ask(r);
-            case AlterAcls r -> who.changesSecurity(Changes.of(r)).ask(r);
-            case AlterUser r -> who.changesSecurity(List.of(Changes.of(r))).ask(r);
-            case JoinCluster _, ReportLeaders _, DescribeUsage _ ->
-                who.mustBeBroker().ask(request);
+            case AlterLogLevels r -> who.change(cluster(ALTER_CONFIGS), r);
+            case AlterAcls r -> alter(r, who);
+            case AlterUser r -> who.changeSecurity(r);
+            case JoinCluster r -> who.mustBeBroker().change(cluster(CLUSTER_ACTION), r);
+            case ReportLeaders _, DescribeUsage _ -> who.mustBeBroker().ask(request);
         };
+    }
+
+    /** A filter does not say which rules it removes, so these are written down afterwards. */
+    private static CompletableFuture<AlterAcls.Result> alter(AlterAcls request, Asker who) {
+        CompletableFuture<AlterAcls.Result> answer = who.changeSecurity(request);
+        var _ = answer.thenAccept(result ->
+                who.record(cluster(ALTER), result.removed().stream().map(acl -> "removed: " + acl), ChangeKind.ADMIN));
+        return answer;
     }
 
     private static Right toDescribe(DescribeConfig.Resource resource) {

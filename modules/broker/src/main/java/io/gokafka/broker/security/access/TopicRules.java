@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The rules for requests about several topics, topics named by id, and topics that first use would create.
@@ -48,7 +49,7 @@ record TopicRules(TopicDirectory known, boolean autoCreate) {
         if (request.id().flatMap(known::find).isPresent()) {
             var _ = nameOf(request.id().get(), Operation.DELETE, who);
         }
-        return who.changes(Right.topic(Operation.DELETE, request.name()), "").ask(request);
+        return who.change(Right.topic(Operation.DELETE, request.name()), request);
     }
 
     /** Refuses without the name, which the client may not be allowed to know. */
@@ -69,7 +70,7 @@ record TopicRules(TopicDirectory known, boolean autoCreate) {
                 && known.find(topic).isEmpty()
                 && !TopicNames.isInternal(topic)
                 && TopicNames.problem(topic).isEmpty()) {
-            who.changes(toCreate(topic, who), "topic '" + topic + "', by its first use");
+            who.changes(toCreate(topic, who), Stream.of("topic '" + topic + "', by its first use"));
         }
     }
 

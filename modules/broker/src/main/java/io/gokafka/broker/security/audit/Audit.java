@@ -1,17 +1,18 @@
 package io.gokafka.broker.security.audit;
 
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.group.text.Printable;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Decides what is written down. Each change is. Reads, writes, logins and refusals are written once a minute while they repeat, so the log
- * does not grow with the traffic. Refusals also go to the broker's log, at most twenty in ten seconds.
+ * Decides what is written down. Each change is written, whole. Reads, writes, logins and refusals are written once a minute while they
+ * repeat, within a {@link Budget}. Refusals also go to the broker's log, at most twenty in ten seconds.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -20,19 +21,15 @@ public final class Audit {
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();
     private static final long LOG_WINDOW = Duration.ofSeconds(10).toMillis();
     private static final int LOG_LINES = 20;
-    private static final long MOST_REMEMBERED_BYTES = 16 << 20;
+    private static final long COUNTS_EVERY = Duration.ofSeconds(1).toMillis();
 
-    /** The events of one minute. */
-    private record Seen(long minute, Set<AuditEvent> events, AtomicLong bytes) {
-        Seen(long minute) {
-            this(minute, ConcurrentHashMap.newKeySet(), new AtomicLong());
-        }
-    }
-
+    private final Budget refusedBudget = new Budget(256 << 10);
+    private final Budget loginBudget = new Budget(512 << 10);
+    private final Budget accessBudget = new Budget(8 << 20);
     private final Optional<AuditFile> file;
     private final InstantSource clock;
     private final LongAdder refusals = new LongAdder();
-    private volatile Seen seen = new Seen(0);
+    private long countedAt;
     private long window;
     private int logged;
     private long leftOut;
@@ -53,39 +50,70 @@ public final class Audit {
         return refusals.sum();
     }
 
-    /** Writes a change down. */
-    public void change(AuditEvent event) {
-        file.ifPresent(out -> out.add(clock.instant(), event, true));
+    /**
+     * Writes a change down. May wait for the disk when very many changes come at once.
+     *
+     * @throws RequestException {@code OVERLOADED} when the file has failed for so long that an administrator's change cannot be kept. The
+     *     change must not be made then
+     */
+    public void change(AuditEvent event, ChangeKind kind) {
+        file.ifPresent(out -> out.addChange(clock.instant(), event.fields(kind), kind));
     }
 
-    /** Writes something down unless that was done in this minute. */
+    /** Writes a login, a read or a write down, unless that was done in this minute. */
     public void repeated(AuditEvent event) {
-        if (file.isPresent() && isNew(event)) {
-            file.get().add(clock.instant(), event, false);
+        Budget budget = event.right().isPresent() ? accessBudget : loginBudget;
+        if (file.isPresent() && budget.admits(event, clock.millis() / MINUTE)) {
+            file.get().add(clock.instant(), event.fields());
         }
     }
 
     /** Writes a refusal down, and logs it, unless that was done in this minute. */
     public void refused(AuditEvent event) {
         refusals.increment();
-        if (isNew(event)) {
-            file.ifPresent(out -> out.add(clock.instant(), event, false));
+        if (refusedBudget.admits(event, clock.millis() / MINUTE)) {
+            file.ifPresent(out -> out.add(clock.instant(), event.fields()));
             log(event);
         }
     }
 
-    private boolean isNew(AuditEvent event) {
-        long minute = clock.millis() / MINUTE;
-        Seen now = seen;
-        if (now.minute() != minute || now.bytes().get() > MOST_REMEMBERED_BYTES) {
-            now = new Seen(minute);
-            seen = now;
+    /** Writes the waiting lines to the file, and once a second the counts of what was beyond the budgets. */
+    public void flush() {
+        if (areCountsDue()) {
+            addCounts();
         }
-        boolean isNew = !now.events().contains(event) && now.events().add(event);
-        if (isNew) {
-            now.bytes().addAndGet(event.weight());
+        file.ifPresent(AuditFile::flush);
+    }
+
+    /** Writes everything that waits. */
+    public void close() {
+        addCounts();
+        file.ifPresent(AuditFile::close);
+    }
+
+    private synchronized boolean areCountsDue() {
+        long now = clock.millis() / COUNTS_EVERY;
+        boolean isDue = now != countedAt;
+        countedAt = now;
+        return isDue;
+    }
+
+    private void addCounts() {
+        addCounts(refusedBudget, "refused");
+        addCounts(loginBudget, "allowed");
+        addCounts(accessBudget, "allowed");
+    }
+
+    private void addCounts(Budget budget, String outcome) {
+        for (Budget.Dropped dropped : budget.takeDropped()) {
+            Map<String, String> fields = new LinkedHashMap<>();
+            fields.put("outcome", outcome);
+            fields.put("user", Printable.text(dropped.source().user()));
+            fields.put("host", dropped.source().host());
+            fields.put("dropped", Long.toString(dropped.count()));
+            fields.values().removeIf(String::isEmpty);
+            file.ifPresent(out -> out.add(clock.instant(), fields));
         }
-        return isNew;
     }
 
     private synchronized void log(AuditEvent event) {

@@ -3,9 +3,11 @@ package io.gokafka.broker.security.audit;
 import io.gokafka.api.security.Right;
 import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.http.Json;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -27,31 +29,47 @@ public record AuditEvent(
         String request,
         Optional<Right> right,
         String detail) {
+    /** The last field of a change. No other line has it. */
+    static final String CHANGE = "change";
+
     /** The fields that have a value, in their order. Texts of clients are cut, and their control characters are spelled out. */
     Map<String, String> fields() {
+        return fields(Printable::text, Printable::message);
+    }
+
+    /** The fields of a change. The name of its resource and its detail are whole. */
+    Map<String, String> fields(ChangeKind kind) {
+        Map<String, String> fields = fields(Printable::whole, Printable::whole);
+        fields.put(CHANGE, kind.text());
+        return fields;
+    }
+
+    private Map<String, String> fields(UnaryOperator<String> ofName, UnaryOperator<String> ofDetail) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("outcome", allowed ? "allowed" : "refused");
-        fields.put("user", Printable.text(user));
+        fields.put("user", ofName.apply(user));
         fields.put("host", host);
         fields.put("client", Printable.text(clientId));
-        fields.put("request", request);
+        fields.put("request", Printable.text(request));
         right.ifPresent(checked -> {
             fields.put("operation", checked.operation().text());
             fields.put("resource", checked.type().text());
-            fields.put("name", Printable.text(checked.name()));
+            fields.put("name", ofName.apply(checked.name()));
         });
-        fields.put("detail", Printable.message(detail));
+        fields.put("detail", ofDetail.apply(detail));
         fields.values().removeIf(String::isEmpty);
         return fields;
     }
 
-    /** Roughly the memory that it keeps alive, in bytes. */
+    /** Bytes: the larger of the memory that the event keeps alive and the length of its line, roughly. */
     int weight() {
-        return 300
+        int memory = 300
                 + user.length()
                 + clientId.length()
+                + request.length()
                 + detail.length()
                 + right.map(each -> each.name().length()).orElse(0);
+        return Math.max(memory, 100 + text(fields()).getBytes(StandardCharsets.UTF_8).length);
     }
 
     /** As {@code key=value} pairs. A value that could be taken for more than one is quoted as in JSON. */

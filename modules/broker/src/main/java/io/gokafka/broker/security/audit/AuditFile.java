@@ -1,68 +1,99 @@
 package io.gokafka.broker.security.audit;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.LineFormat;
 import io.gokafka.broker.http.Json;
+import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
+import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 
 /**
- * The audit log's file. At 64 MiB it becomes {@code NAME.1}, and seven such files are kept. It is opened for each write, so that other
- * tools may move it away. Lines are not synced. When the disk is too slow, lines are dropped, changes last, and the file says how many.
+ * The audit log's file. At 64 MiB it becomes {@code NAME.1}, and seven such files are kept. Before the oldest file is deleted, its changes
+ * are copied to the files of their {@link ChangeKind}. So only changes can push a change out. Lines are not synced. While the file cannot be
+ * written, lines wait in memory. When too many wait, lines are dropped and counted, and an administrator's change is refused.
  *
- * <p>Threading: safe for use by several threads. Only {@link #flush} touches the disk.
+ * <p>Threading: safe for use by several threads. {@link #flush} touches the disk, and so does {@link #addChange} when much is waiting.
  */
 public final class AuditFile implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(AuditFile.class.getName());
     private static final long MAX_BYTES = 64 << 20;
-    private static final int OLD_FILES = 7;
+
+    /** Characters. Changes of groups may take twice as many, and those of administrators three times. */
     private static final int MAX_WAITING = 4 << 20;
 
-    private final Path file;
+    private final RotatingFiles files;
     private final LineFormat format;
     private final Object writing = new Object();
     private StringBuilder waiting = new StringBuilder();
     private long dropped;
-    private boolean failing;
+    private volatile boolean failing;
 
     /** Makes the file, for its owner alone; throws {@link ConfigException} when it cannot be written. */
     public AuditFile(Path file, LineFormat format) {
-        this.file = file;
+        this(file, format, MAX_BYTES);
+    }
+
+    AuditFile(Path file, LineFormat format, long fullAt) {
+        files = new RotatingFiles(file, fullAt);
         this.format = format;
         try {
-            append("");
+            files.append(new byte[0]);
         } catch (IOException e) {
             throw new ConfigException(
                     "audit-log " + file + " cannot be written: " + e + "; name a file in a folder that exists");
         }
     }
 
-    void add(Instant time, AuditEvent event, boolean isChange) {
-        String line = line(time, event.fields());
-        synchronized (this) {
-            if (waiting.length() > (isChange ? 2 * MAX_WAITING : MAX_WAITING)) {
-                dropped++;
-                return;
-            }
-            if (dropped > 0) {
-                waiting.append(line(time, Map.of("dropped", Long.toString(dropped))));
-                dropped = 0;
-            }
-            waiting.append(line);
+    void add(Instant time, Map<String, String> fields) {
+        var _ = add(time, line(time, fields), MAX_WAITING);
+    }
+
+    /** Fails as {@link Audit#change}. */
+    void addChange(Instant time, Map<String, String> fields, ChangeKind kind) {
+        if (!failing && waitingCharacters() > MAX_WAITING) {
+            flush();
         }
+        int room = (kind == ChangeKind.ADMIN ? 3 : 2) * MAX_WAITING;
+        if (!add(time, line(time, fields), failing ? room : Integer.MAX_VALUE) && kind == ChangeKind.ADMIN) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED,
+                    "this broker cannot write its audit-log, so it takes no changes; its log says what is wrong with the file");
+        }
+    }
+
+    private synchronized boolean add(Instant time, String line, int room) {
+        if (waiting.length() > room) {
+            dropped++;
+            return false;
+        }
+        if (dropped > 0) {
+            waiting.append(line(time, Map.of("dropped", Long.toString(dropped))));
+            dropped = 0;
+        }
+        waiting.append(line);
+        return true;
+    }
+
+    private synchronized int waitingCharacters() {
+        return waiting.length();
     }
 
     private String line(Instant time, Map<String, String> fields) {
@@ -81,14 +112,14 @@ public final class AuditFile implements AutoCloseable {
             }
             try {
                 rotateIfFull();
-                append(lines);
+                files.append(lines.getBytes(UTF_8));
                 written(lines.length());
                 failing = false;
             } catch (IOException e) {
                 LOG.log(
                         failing ? Level.DEBUG : Level.ERROR,
                         "audit-log {0} cannot be written: {1}",
-                        file,
+                        files.file(),
                         e.toString());
                 failing = true;
             }
@@ -103,30 +134,55 @@ public final class AuditFile implements AutoCloseable {
         waiting = new StringBuilder(waiting.substring(characters));
     }
 
-    /** A stream, not a channel, which an interrupt would close halfway. */
-    private void append(String lines) throws IOException {
-        if (!Files.exists(file)
-                && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
-        try (OutputStream out = new FileOutputStream(file.toFile(), true)) {
-            out.write(lines.getBytes(UTF_8));
-        }
-    }
-
     private void rotateIfFull() throws IOException {
-        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.size(file) < MAX_BYTES) {
+        if (!files.isFull()) {
             return;
         }
-        for (int age = OLD_FILES - 1; age >= 0; age--) {
-            if (Files.exists(aged(age))) {
-                Files.move(aged(age), aged(age + 1), StandardCopyOption.REPLACE_EXISTING);
+        if (Files.exists(files.oldest())) {
+            for (ChangeKind kind : ChangeKind.values()) {
+                keepChanges(kind);
+            }
+        }
+        files.rotate();
+    }
+
+    private void keepChanges(ChangeKind kind) throws IOException {
+        RotatingFiles kept = files.withSuffix(kind.suffix());
+        if (kept.isFull()) {
+            kept.rotate();
+        }
+        try (FileOutputStream out = kept.open()) {
+            long size = Files.size(kept.file());
+            try {
+                copyChanges(kind, new BufferedOutputStream(out));
+                out.getFD().sync();
+            } catch (IOException e) {
+                try (RandomAccessFile partial = new RandomAccessFile(kept.file().toFile(), "rw")) {
+                    partial.setLength(size); // the next flush copies the lines again
+                }
+                throw e;
             }
         }
     }
 
-    private Path aged(int age) {
-        return age == 0 ? file : file.resolveSibling(file.getFileName() + "." + age);
+    /** A client cannot forge the end of a line: a value with a blank or a quote is quoted, and the quotes in it are escaped. */
+    private void copyChanges(ChangeKind kind, OutputStream out) throws IOException {
+        String textEnd = " " + AuditEvent.CHANGE + "=" + kind.text();
+        String jsonEnd = ",\"" + AuditEvent.CHANGE + "\":\"" + kind.text() + "\"}";
+        // Latin-1 keeps the bytes as they are.
+        try (BufferedReader in = new BufferedReader(
+                new InputStreamReader(new FileInputStream(files.oldest().toFile()), ISO_8859_1))) {
+            long lines = 0;
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                if (line.endsWith(textEnd) || line.endsWith(jsonEnd)) {
+                    out.write((line + "\n").getBytes(ISO_8859_1));
+                }
+                if (++lines % 1000 == 0) {
+                    LockSupport.parkNanos(1); // gives the carrier to other virtual threads
+                }
+            }
+        }
+        out.flush();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.transaction;
 
 import io.gokafka.api.request.ListTransactions.Transaction;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,8 +24,8 @@ record TransactionFilter(Set<String> states, Set<Long> producers, Optional<Long>
      */
     static TransactionFilter of(ListTransactionsRequestData request, long now) {
         return new TransactionFilter(
-                Set.copyOf(request.stateFilters()),
-                Set.copyOf(request.producerIdFilters()),
+                new HashSet<>(request.stateFilters()),
+                new HashSet<>(request.producerIdFilters()),
                 request.durationFilter() < 0 ? Optional.empty() : Optional.of(now - request.durationFilter()),
                 Optional.ofNullable(request.transactionalIdPattern())
                         .filter(pattern -> !pattern.isEmpty())

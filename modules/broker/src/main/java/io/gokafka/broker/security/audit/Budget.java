@@ -1,0 +1,85 @@
+package io.gokafka.broker.security.audit;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Bounds how much the whole broker writes in a minute about events that clients can repeat at will. An event is written once a minute. One
+ * source, which is a user or else an address, gets an eighth of the budget, so that one source cannot hide the others. Events beyond the
+ * budget are counted.
+ *
+ * <p>Threading: safe for use by several threads. An event that was written in this minute takes no lock.
+ */
+final class Budget {
+    private static final int SHARES = 8;
+    private static final int MOST_COUNTED_SOURCES = 8;
+
+    /** A user who has logged in, or else an address; both are empty for all sources beyond the first few. */
+    record Source(String user, String host) {
+        static final Source OTHERS = new Source("", "");
+
+        /** The name in a failed login is not proved, so the address counts. */
+        static Source of(AuditEvent event) {
+            return event.allowed() || event.right().isPresent()
+                    ? new Source(event.user(), "")
+                    : new Source("", event.host());
+        }
+    }
+
+    /** So many events of a source were not written. */
+    record Dropped(Source source, long count) {}
+
+    private record Minute(long number, Set<AuditEvent> written) {}
+
+    private final int bytesPerMinute;
+    private final Map<Source, Integer> usedBySource = new HashMap<>();
+    private final Map<Source, Long> dropped = new LinkedHashMap<>();
+    private volatile Minute minute = new Minute(-1, Set.of());
+    private int used;
+
+    Budget(int bytesPerMinute) {
+        this.bytesPerMinute = bytesPerMinute;
+    }
+
+    /** Whether an event is to be written now. */
+    boolean admits(AuditEvent event, long minuteNumber) {
+        Minute now = minute;
+        return !(now.number() == minuteNumber && now.written().contains(event)) && spend(event, minuteNumber);
+    }
+
+    private synchronized boolean spend(AuditEvent event, long minuteNumber) {
+        // A thread that has read the clock just before the minute's end must not begin the old minute again.
+        if (minuteNumber != minute.number() && minuteNumber != minute.number() - 1) {
+            minute = new Minute(minuteNumber, ConcurrentHashMap.newKeySet());
+            usedBySource.clear();
+            used = 0;
+        }
+        Source source = Source.of(event);
+        int ofSource = usedBySource.getOrDefault(source, 0);
+        if (used >= bytesPerMinute || ofSource >= bytesPerMinute / SHARES) {
+            boolean hasRoom = dropped.containsKey(source) || dropped.size() < MOST_COUNTED_SOURCES;
+            dropped.merge(hasRoom ? source : Source.OTHERS, 1L, Long::sum);
+            return false;
+        }
+        if (!minute.written().add(event)) {
+            return false;
+        }
+        int bytes = event.weight();
+        used += bytes;
+        usedBySource.put(source, ofSource + bytes);
+        return true;
+    }
+
+    /** The counts since the last call. */
+    synchronized List<Dropped> takeDropped() {
+        List<Dropped> all = new ArrayList<>();
+        dropped.forEach((source, count) -> all.add(new Dropped(source, count)));
+        dropped.clear();
+        return all;
+    }
+}
