@@ -17,6 +17,7 @@ import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.client.cluster.Caller;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,9 +45,23 @@ public final class Access {
         alter(new AlterUser(name, credentials(password), List.of(), Optional.of(false)), ErrorCode.USER_EXISTS);
     }
 
-    /** Changes a password, which ends the user's sessions; {@code UNKNOWN_USER} when there is no such user. */
+    /** Changes a password, which ends the user's sessions unless the password is the same; {@code UNKNOWN_USER} when there is no such user. */
     public void changePassword(String name, String password) {
-        caller.anyBroker(new AlterUser(name, credentials(password), List.of(), Optional.of(true)));
+        List<ScramCredential> fresh = credentials(password);
+        List<ScramCredential> set = new ArrayList<>();
+        // A user who may change users can be denied to list them.
+        caller
+                .anyBroker(
+                        new DescribeUsers(),
+                        failure -> failure.code() == ErrorCode.CLUSTER_DENIED
+                                ? Optional.of(new DescribeUsers.Result(List.of()))
+                                : Optional.empty())
+                .users()
+                .stream()
+                .filter(user -> user.name().equals(name))
+                .forEach(user -> set.addAll(user.credentialsOf(password)));
+        set.addAll(fresh);
+        caller.anyBroker(new AlterUser(name, set, List.of(), Optional.of(true)));
     }
 
     /** Deletes a user, which ends its sessions. Its rules and quotas stay, as in Kafka. */

@@ -9,7 +9,11 @@ public enum QuotaType {
     /** Bytes a second that are consumed. */
     CONSUMER_BYTE_RATE,
     /** Percent of one core for requests. Each request counts as 0.1 ms, so 1 allows 100 requests a second. */
-    REQUEST_PERCENTAGE;
+    REQUEST_PERCENTAGE,
+    /** Partitions a second that are created or deleted. It is stored and described, and has no effect. */
+    CONTROLLER_MUTATION_RATE,
+    /** New connections a second from one IP address to the Kafka ports. The only quota of an IP address. */
+    CONNECTION_CREATION_RATE;
 
     /** As Kafka's tools write it: {@code producer_byte_rate}. */
     public String key() {

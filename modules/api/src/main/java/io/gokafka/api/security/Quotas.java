@@ -15,10 +15,26 @@ public interface Quotas {
     /**
      * Counts a use.
      *
-     * @param amount bytes, or requests; 0 only asks
+     * @param amount bytes, or requests; 0 only asks, and a negative amount gives back what was {@linkplain #reserve reserved}
      * @return milliseconds until the client is within its quota again; 0 when it is
      */
     int use(RequestContext client, QuotaType type, long amount);
+
+    /**
+     * Counts a use, unless the client is too far over its quota already. The broker does both in one step, so that many connections cannot
+     * all pass on the same allowance.
+     *
+     * @param amount bytes, requests or connections
+     * @param longestWaitMillis the use is not counted when the result is more than this
+     * @return milliseconds until the uses before this one are paid for; 0 when the client is within its quota
+     */
+    default int reserve(RequestContext client, QuotaType type, long amount, int longestWaitMillis) {
+        int millis = use(client, type, 0);
+        if (millis <= longestWaitMillis) {
+            use(client, type, amount);
+        }
+        return millis;
+    }
 
     /** The client's quota in bytes, or requests, a second; empty when it has none, and by default. */
     default OptionalDouble rate(RequestContext client, QuotaType type) {

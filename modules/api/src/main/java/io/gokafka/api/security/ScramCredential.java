@@ -1,5 +1,7 @@
 package io.gokafka.api.security;
 
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ public record ScramCredential(
     /** The iterations of {@link #allOf}, and the fewest that are allowed. */
     public static final int ITERATIONS = 4096;
 
-    /** The length of the salts of {@link #allOf}. */
+    /** A good length for a salt of random bytes. */
     public static final int SALT_BYTES = 24;
 
     private static final int MAX_ITERATIONS = 16_384;
@@ -47,11 +49,15 @@ public record ScramCredential(
     public static List<ScramCredential> allOf(String password, SecureRandom random) {
         List<ScramCredential> all = new ArrayList<>();
         for (ScramMechanism mechanism : ScramMechanism.values()) {
-            byte[] salt = new byte[SALT_BYTES];
-            random.nextBytes(salt);
+            byte[] salt = textSalt(random);
             all.add(ofSalted(mechanism, ITERATIONS, salt, mechanism.salted(password, salt, ITERATIONS)));
         }
         return List.copyOf(all);
+    }
+
+    /** A salt as Kafka's Java client makes it, so that a salt does not tell which tool has made the user: 130 bits in base 36. */
+    private static byte[] textSalt(SecureRandom random) {
+        return new BigInteger(130, random).toString(Character.MAX_RADIX).getBytes(StandardCharsets.US_ASCII);
     }
 
     /** The credential of a salted password, which is what Kafka's admin client sends. */

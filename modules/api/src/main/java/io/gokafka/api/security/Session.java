@@ -25,6 +25,14 @@ public interface Session {
         return Optional.empty();
     }
 
+    /**
+     * Whether the client must log in again soon: its credential was replaced, and only a new login shows whether its password still fits.
+     * The session is valid meanwhile. A transport ends the connection at a moment at which no request fails by that.
+     */
+    default boolean needsNewLogin() {
+        return false;
+    }
+
     /** Why it has ended, if it has: the user was deleted, the password was changed, or the token has expired. */
     default Optional<String> ended() {
         return Optional.empty();

@@ -10,52 +10,102 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * A broker behind quotas, for protocols that cannot tell a client to wait: {@link #submit} blocks until the client is within them.
  *
  * <p>It blocks for two seconds at most, as the request holds memory meanwhile. A request that would have to wait longer fails with {@code
- * OVERLOADED}. A fetch holds none, and waits as long as it takes.
+ * OVERLOADED}. A fetch holds none, and waits as long as it takes. A fetch waits again when other fetches of the
+ * client have used the quota up meanwhile: an empty answer would look like the end of the log.
  */
 public record ThrottledRequests(Requests broker, Quotas quotas) implements Requests {
     private static final int LONGEST_WAIT_MILLIS = 2000;
 
+    /** Fetches that have waited together all get records while the debt is below this, so that none of them starves. */
+    private static final int DEBT_AFTER_A_WAIT_MILLIS = 10_000;
+
     @Override
+    @SuppressWarnings("unchecked") // a fetch is answered with its own result
     public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext client) {
         try {
-            awaitTurn(request, client);
+            if (request instanceof Fetch fetch) {
+                return (CompletableFuture<R>) fetch(fetch, client);
+            }
+            int millis = reserve(client, QuotaType.REQUEST_PERCENTAGE, 1);
+            if (request instanceof Produce produce) {
+                millis = Math.max(
+                        millis,
+                        reserve(
+                                client,
+                                QuotaType.PRODUCER_BYTE_RATE,
+                                produce.batch().sizeInBytes()));
+            }
+            sleep(millis);
         } catch (RequestException e) {
             return CompletableFuture.failedFuture(e);
         }
-        quotas.use(client, QuotaType.REQUEST_PERCENTAGE, 1);
-        if (request instanceof Produce produce) {
-            quotas.use(client, QuotaType.PRODUCER_BYTE_RATE, produce.batch().sizeInBytes());
-        }
-        CompletableFuture<R> answer = broker.submit(request, client);
-        if (request instanceof Fetch) {
-            var _ = answer.thenAccept(read -> quotas.use(
-                    client,
-                    QuotaType.CONSUMER_BYTE_RATE,
-                    ((Fetch.Result) read)
-                            .partitions().stream()
-                                    .mapToLong(each -> each.records().size())
-                                    .sum()));
-        }
-        return answer;
+        return broker.submit(request, client);
     }
 
-    private void awaitTurn(Request<?> request, RequestContext client) {
-        int millis = Math.max(
-                quotas.use(client, QuotaType.REQUEST_PERCENTAGE, 0),
-                switch (request) {
-                    case Produce _ -> quotas.use(client, QuotaType.PRODUCER_BYTE_RATE, 0);
-                    case Fetch _ -> quotas.use(client, QuotaType.CONSUMER_BYTE_RATE, 0);
-                    default -> 0;
-                });
-        if (millis > LONGEST_WAIT_MILLIS && !(request instanceof Fetch)) {
+    private int reserve(RequestContext client, QuotaType type, long amount) {
+        int millis = quotas.reserve(client, type, amount, LONGEST_WAIT_MILLIS);
+        if (millis > LONGEST_WAIT_MILLIS) {
             throw new RequestException(
                     ErrorCode.OVERLOADED, "the client is over its quota for " + millis + " ms; try again then");
         }
+        return millis;
+    }
+
+    private CompletableFuture<Fetch.Result> fetch(Fetch request, RequestContext client) {
+        int waitMillis = quotas.use(client, QuotaType.CONSUMER_BYTE_RATE, 0);
+        sleep(Math.max(waitMillis, quotas.reserve(client, QuotaType.REQUEST_PERCENTAGE, 1, Integer.MAX_VALUE)));
+        CompletableFuture<Fetch.Result> read = broker.submit(request, client);
+        if (quotas.rate(client, QuotaType.CONSUMER_BYTE_RATE).isEmpty()) {
+            var _ = read.thenAccept(result -> quotas.use(client, QuotaType.CONSUMER_BYTE_RATE, bytes(result)));
+            return read;
+        }
+        int allowedMillis = waitMillis > 0 ? DEBT_AFTER_A_WAIT_MILLIS : 0;
+        CompletableFuture<Fetch.Result> answer = new CompletableFuture<>();
+        forward(read, answer, result -> {
+            if (quotas.reserve(client, QuotaType.CONSUMER_BYTE_RATE, bytes(result), allowedMillis) <= allowedMillis) {
+                complete(answer, result);
+                return;
+            }
+            result.close();
+            Thread.startVirtualThread(() -> forward(submit(request, client), answer, again -> complete(answer, again)));
+        });
+        return answer;
+    }
+
+    /** Passes a fault of the read on to the answer, and the cancellation of the answer back to the read. */
+    private static void forward(
+            CompletableFuture<Fetch.Result> read,
+            CompletableFuture<Fetch.Result> answer,
+            Consumer<Fetch.Result> onResult) {
+        var _ = answer.whenComplete((_, _) -> read.cancel(true));
+        var _ = read.whenComplete((result, fault) -> {
+            if (fault != null) {
+                answer.completeExceptionally(fault);
+            } else {
+                onResult.accept(result);
+            }
+        });
+    }
+
+    private static void complete(CompletableFuture<Fetch.Result> answer, Fetch.Result result) {
+        if (!answer.complete(result)) {
+            result.close();
+        }
+    }
+
+    private static long bytes(Fetch.Result result) {
+        return result.partitions().stream()
+                .mapToLong(each -> each.records().size())
+                .sum();
+    }
+
+    private static void sleep(int millis) {
         try {
             TimeUnit.MILLISECONDS.sleep(millis);
         } catch (InterruptedException _) {

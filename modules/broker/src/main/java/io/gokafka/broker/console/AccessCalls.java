@@ -8,6 +8,7 @@ import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.Right;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.tls.CryptoThreads;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Users and rules. */
 final class AccessCalls {
@@ -59,11 +61,17 @@ final class AccessCalls {
 
     private static Object setPassword(Call call, String user, boolean exists) {
         String password = call.fields().required("password");
-        call.ask(new AlterUser(
-                user,
-                CryptoThreads.PASSWORDS.call(() -> ScramCredential.allOf(password, new SecureRandom())),
-                List.of(),
-                Optional.of(exists)));
+        // The credentials with the user's current salts show the broker whether the password is unchanged.
+        List<DescribeUsers.User> current = exists && call.has(Right.cluster(Operation.DESCRIBE))
+                ? call.ask(new DescribeUsers()).users().stream()
+                        .filter(each -> each.name().equals(user))
+                        .toList()
+                : List.of();
+        List<ScramCredential> set = CryptoThreads.PASSWORDS.call(() -> Stream.concat(
+                        current.stream().flatMap(each -> each.credentialsOf(password).stream()),
+                        ScramCredential.allOf(password, new SecureRandom()).stream())
+                .toList());
+        call.ask(new AlterUser(user, set, List.of(), Optional.of(exists)));
         return Call.DONE;
     }
 

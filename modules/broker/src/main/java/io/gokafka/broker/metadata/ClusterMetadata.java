@@ -285,7 +285,7 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** Changes a user, who may have credentials in the file of initial users. */
     public CompletableFuture<AlterUser.Result> alterUser(AlterUser request, List<ScramCredential> initial) {
-        return decide(state -> SecurityDecisions.alter(state, request, initial));
+        return decide(state -> SecurityDecisions.alter(state, request, initial, clock.millis()));
     }
 
     /** Changes quotas. */

@@ -153,8 +153,16 @@ public sealed interface ClusterRecord {
      *
      * @param credentials none when it is deleted
      * @param isInitial whether it also stands in the brokers' file of initial users: its deletion must be remembered then
+     * @param change how the credentials were set; empty below {@link FeatureLevel#ACCOUNTS}, and when the user is deleted
      */
-    record UserChanged(String name, List<ScramCredential> credentials, boolean isInitial) implements ClusterRecord {}
+    record UserChanged(
+            String name, List<ScramCredential> credentials, boolean isInitial, Optional<PasswordChange> change)
+            implements ClusterRecord {
+        /** As earlier versions write it. */
+        public UserChanged(String name, List<ScramCredential> credentials, boolean isInitial) {
+            this(name, credentials, isInitial, Optional.empty());
+        }
+    }
 
     /** An entity has these quotas from now on, or none. */
     record QuotasChanged(QuotaEntity entity, Map<QuotaType, Double> quotas) implements ClusterRecord {}

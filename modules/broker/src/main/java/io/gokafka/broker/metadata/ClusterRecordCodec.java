@@ -162,8 +162,10 @@ final class ClusterRecordCodec {
             case RACK_SET ->
                 new ClusterRecord.RackSet(readId(in), Optional.of(in.readUTF()).filter(rack -> !rack.isEmpty()));
             case ACLS_CHANGED -> SecurityCodec.readAcls(in);
-            case USER_CHANGED -> SecurityCodec.readUser(in);
-            case QUOTAS_CHANGED -> SecurityCodec.readQuotas(in);
+            case USER_CHANGED -> SecurityCodec.readUser(in, false);
+            case USER_CHANGED_V2 -> SecurityCodec.readUser(in, true);
+            case QUOTAS_CHANGED -> SecurityCodec.readQuotas(in, false);
+            case QUOTAS_CHANGED_V2 -> SecurityCodec.readQuotas(in, true);
         };
     }
 

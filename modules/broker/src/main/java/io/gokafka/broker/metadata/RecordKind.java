@@ -25,7 +25,9 @@ enum RecordKind {
     ACLS_CHANGED(14, 1, FeatureLevel.SECURITY),
     USER_CHANGED(15, 1, FeatureLevel.SECURITY),
     QUOTAS_CHANGED(16, 1, FeatureLevel.SECURITY),
-    RACK_SET(17, 1, FeatureLevel.RACKS);
+    RACK_SET(17, 1, FeatureLevel.RACKS),
+    USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
+    QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
 
     private static final RecordKind[] ALL = values();
 

@@ -6,9 +6,11 @@ import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.ScramCredential;
+import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
 import io.gokafka.broker.metadata.ClusterRecord.QuotasChanged;
 import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
+import io.gokafka.broker.state.FeatureLevel;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -67,31 +69,54 @@ final class SecurityCodec {
             out.writeUTF(credential.encoded());
         }
         out.writeBoolean(change.isInitial());
-        return RecordKind.USER_CHANGED;
+        if (change.change().isEmpty()) {
+            return RecordKind.USER_CHANGED;
+        }
+        PasswordChange how = change.change().get();
+        out.writeLong(how.timeMillis());
+        out.writeLong(how.generation());
+        writeOptional(how.alone().map(ScramMechanism::name), out);
+        out.writeBoolean(how.awaitsOther());
+        return RecordKind.USER_CHANGED_V2;
     }
 
-    static UserChanged readUser(DataInputStream in) throws IOException {
+    static UserChanged readUser(DataInputStream in, boolean isV2) throws IOException {
         String name = in.readUTF();
         List<ScramCredential> credentials = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
             credentials.add(ScramCredential.parse(in.readUTF()));
         }
-        return new UserChanged(name, List.copyOf(credentials), in.readBoolean());
+        return new UserChanged(
+                name,
+                List.copyOf(credentials),
+                in.readBoolean(),
+                isV2 ? Optional.of(readPasswordChange(in)) : Optional.empty());
+    }
+
+    private static PasswordChange readPasswordChange(DataInputStream in) throws IOException {
+        return new PasswordChange(
+                in.readLong(), in.readLong(), readOptional(in).map(ScramMechanism::valueOf), in.readBoolean());
     }
 
     static RecordKind write(QuotasChanged change, DataOutputStream out) throws IOException {
         writeOptional(change.entity().user(), out);
         writeOptional(change.entity().clientId(), out);
+        boolean isV2 =
+                SecurityDecisions.levelOf(change.entity(), change.quotas().keySet()) != FeatureLevel.SECURITY;
+        if (isV2) {
+            writeOptional(change.entity().ip(), out);
+        }
         out.writeInt(change.quotas().size());
         for (Map.Entry<QuotaType, Double> quota : change.quotas().entrySet()) {
             out.writeUTF(quota.getKey().name());
             out.writeDouble(quota.getValue());
         }
-        return RecordKind.QUOTAS_CHANGED;
+        return isV2 ? RecordKind.QUOTAS_CHANGED_V2 : RecordKind.QUOTAS_CHANGED;
     }
 
-    static QuotasChanged readQuotas(DataInputStream in) throws IOException {
-        QuotaEntity entity = new QuotaEntity(readOptional(in), readOptional(in));
+    static QuotasChanged readQuotas(DataInputStream in, boolean isV2) throws IOException {
+        QuotaEntity entity =
+                new QuotaEntity(readOptional(in), readOptional(in), isV2 ? readOptional(in) : Optional.empty());
         Map<QuotaType, Double> quotas = new EnumMap<>(QuotaType.class);
         for (int left = in.readInt(); left > 0; left--) {
             quotas.put(QuotaType.valueOf(in.readUTF()), in.readDouble());

@@ -20,15 +20,15 @@ import io.gokafka.broker.security.access.Hosts;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** What changes of users, rules and quotas come to. Pure. The bounds keep the metadata, which each broker has in memory, small. */
-final class SecurityDecisions {
+public final class SecurityDecisions {
     private static final int MAX_ENTRIES = 100_000;
     private static final int MAX_AT_ONCE = 10_000;
     private static final int MAX_NAME = 255;
@@ -69,7 +69,8 @@ final class SecurityDecisions {
     }
 
     /** {@code initial} are the user's credentials in the file of initial users. */
-    static Decision<AlterUser.Result> alter(ClusterState state, AlterUser request, List<ScramCredential> initial) {
+    static Decision<AlterUser.Result> alter(
+            ClusterState state, AlterUser request, List<ScramCredential> initial, long nowMillis) {
         state.level().require(FeatureLevel.SECURITY, "users");
         String name = request.name();
         checkName("a user's name", name);
@@ -77,18 +78,20 @@ final class SecurityDecisions {
             throw invalid("the name '" + name + "' has a meaning of its own in rules: choose another");
         }
         Map<String, List<ScramCredential>> users = state.view().security().users();
-        Map<ScramMechanism, ScramCredential> credentials = new EnumMap<>(ScramMechanism.class);
-        users.getOrDefault(name, initial).forEach(each -> credentials.put(each.mechanism(), each));
-        checkExistence(request, credentials.keySet());
+        Password before = state.view().security().password(name, initial);
+        checkExistence(
+                request,
+                before.credentials().stream().map(ScramCredential::mechanism).toList());
         checkRoom(users.size() + (users.containsKey(name) ? 0 : 1), "users");
-        request.remove().forEach(credentials::remove);
-        request.set().forEach(each -> credentials.put(each.mechanism(), each));
+        Password after = before.after(request, nowMillis);
+        Optional<PasswordChange> change =
+                after.change().filter(_ -> state.level().includes(FeatureLevel.ACCOUNTS));
         return ClusterDecisions.decision(
-                List.of(new UserChanged(name, List.copyOf(credentials.values()), !initial.isEmpty())),
+                List.of(new UserChanged(name, after.credentials(), !initial.isEmpty(), change)),
                 new AlterUser.Result());
     }
 
-    private static void checkExistence(AlterUser request, Set<ScramMechanism> present) {
+    private static void checkExistence(AlterUser request, List<ScramMechanism> present) {
         String user = "user '" + request.name() + "'";
         if (present.isEmpty() && request.exists().orElse(!request.remove().isEmpty())) {
             throw new RequestException(
@@ -109,10 +112,12 @@ final class SecurityDecisions {
     static Decision<AlterQuotas.Result> alter(ClusterState state, AlterQuotas request) {
         state.level().require(FeatureLevel.SECURITY, "quotas");
         QuotaEntity entity = request.entity();
-        if (entity.user().isEmpty() && entity.clientId().isEmpty()) {
-            throw invalid("a quota is for a user, a client id, or both: name one");
-        }
-        Stream.concat(entity.user().stream(), entity.clientId().stream())
+        check(entity, request.set().keySet());
+        state.level()
+                .require(
+                        levelOf(entity, request.set().keySet()), "controller_mutation_rate and quotas of IP addresses");
+        Stream.of(entity.user(), entity.clientId(), entity.ip())
+                .flatMap(Optional::stream)
                 .filter(name -> !name.equals(QuotaEntity.DEFAULT))
                 .forEach(name -> checkName("a name in a quota", name));
         request.set().forEach((type, limit) -> {
@@ -128,6 +133,27 @@ final class SecurityDecisions {
         return ClusterDecisions.decision(
                 request.validateOnly() ? List.of() : List.of(new QuotasChanged(entity, quotas)),
                 new AlterQuotas.Result());
+    }
+
+    private static void check(QuotaEntity entity, Set<QuotaType> types) {
+        boolean isOfClient = entity.user().isPresent() || entity.clientId().isPresent();
+        if (isOfClient == entity.ip().isPresent()) {
+            throw invalid("a quota is for a user, a client id, both, or else for an IP address: name one of these");
+        }
+        for (QuotaType type : types) {
+            if (isOfClient == (type == QuotaType.CONNECTION_CREATION_RATE)) {
+                throw invalid(
+                        type.key() + " cannot be set for " + (isOfClient ? "a user or a client id" : "an IP address")
+                                + ": connection_creation_rate is for IP addresses, the other quotas are for users and client ids");
+            }
+        }
+    }
+
+    /** The level from which on all brokers can read these quotas. */
+    public static FeatureLevel levelOf(QuotaEntity entity, Set<QuotaType> types) {
+        return entity.ip().isPresent() || types.contains(QuotaType.CONTROLLER_MUTATION_RATE)
+                ? FeatureLevel.ACCOUNTS
+                : FeatureLevel.SECURITY;
     }
 
     private static void checkName(String what, String name) {

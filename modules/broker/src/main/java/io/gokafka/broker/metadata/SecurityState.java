@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class SecurityState {
     private final Set<Acl> acls = new LinkedHashSet<>();
     private final Map<String, List<ScramCredential>> users = new HashMap<>();
+    private final Map<String, PasswordChange> passwordChanges = new HashMap<>();
     private final Map<QuotaEntity, Map<QuotaType, Double>> quotas = new HashMap<>();
     private @Nullable SecurityImage published;
 
@@ -31,6 +33,7 @@ final class SecurityState {
 
     void apply(UserChanged change) {
         published = null;
+        passwordChanges.compute(change.name(), (_, _) -> change.change().orElse(null));
         if (change.credentials().isEmpty() && !change.isInitial()) {
             users.remove(change.name());
         } else {
@@ -51,6 +54,7 @@ final class SecurityState {
         published = null;
         acls.clear();
         users.clear();
+        passwordChanges.clear();
         quotas.clear();
     }
 
@@ -59,6 +63,7 @@ final class SecurityState {
             published = new SecurityImage(
                     List.copyOf(acls),
                     Collections.unmodifiableMap(new HashMap<>(users)),
+                    Collections.unmodifiableMap(new HashMap<>(passwordChanges)),
                     Collections.unmodifiableMap(new HashMap<>(quotas)));
         }
         return published;
@@ -70,7 +75,8 @@ final class SecurityState {
         if (!acls.isEmpty()) {
             records.add(new AclsChanged(List.of(), List.copyOf(acls)));
         }
-        users.forEach((name, credentials) -> records.add(new UserChanged(name, credentials, credentials.isEmpty())));
+        users.forEach((name, credentials) -> records.add(new UserChanged(
+                name, credentials, credentials.isEmpty(), Optional.ofNullable(passwordChanges.get(name)))));
         quotas.forEach((entity, limits) -> records.add(new QuotasChanged(entity, limits)));
         return records;
     }

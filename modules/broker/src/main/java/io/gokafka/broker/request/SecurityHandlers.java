@@ -17,6 +17,7 @@ import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.metadata.SecurityDecisions;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.security.access.Authorizer;
@@ -24,6 +25,7 @@ import io.gokafka.broker.security.access.Hosts;
 import io.gokafka.broker.security.login.Users;
 import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -72,7 +74,7 @@ final class SecurityHandlers {
 
     private AlterAcls.Result alterAcls(AlterAcls request, RequestContext context) throws InterruptedException {
         checkOn(ErrorCode.SECURITY_DISABLED);
-        checkLevel("rules");
+        checkLevel(FeatureLevel.SECURITY, "rules");
         AlterAcls.Result result = leader.apply(request, () -> metadata.alterAcls(request), context);
         Set<Acl> gone = new HashSet<>(result.removed());
         request.add().forEach(gone::remove);
@@ -103,28 +105,42 @@ final class SecurityHandlers {
 
     private AlterUser.Result alterUser(AlterUser request, RequestContext context) throws InterruptedException {
         checkOn(request.set().isEmpty() ? ErrorCode.UNKNOWN_USER : ErrorCode.UNSUPPORTED);
-        checkLevel("users");
+        checkLevel(FeatureLevel.SECURITY, "users");
         AlterUser.Result result =
                 leader.apply(request, () -> metadata.alterUser(request, users.initial(request.name())), context);
-        metadata.await(
-                _ -> {
-                    List<ScramCredential> now = users.credentials(request.name());
-                    return request.set().isEmpty()
-                            ? now.stream().noneMatch(each -> request.remove().contains(each.mechanism()))
-                            : now.containsAll(request.set());
-                },
-                SEEN_WITHIN);
+        metadata.await(_ -> isSeen(request, users.credentials(request.name())), SEEN_WITHIN);
+        users.reviewSessions();
         return result;
+    }
+
+    /** A request may have two credentials for a mechanism, and either may be the one that is stored. */
+    private static boolean isSeen(AlterUser change, List<ScramCredential> now) {
+        if (change.set().isEmpty()) {
+            return now.stream().noneMatch(each -> change.remove().contains(each.mechanism()));
+        }
+        return now.stream().filter(change.set()::contains).count()
+                == change.set().stream()
+                        .map(ScramCredential::mechanism)
+                        .distinct()
+                        .count();
     }
 
     private DescribeUsers.User user(String name) {
         Map<ScramMechanism, Integer> iterations = new EnumMap<>(ScramMechanism.class);
-        users.credentials(name).forEach(each -> iterations.put(each.mechanism(), each.iterations()));
-        return new DescribeUsers.User(name, iterations, authorizer.isSuper(name));
+        Map<ScramMechanism, String> salts = new EnumMap<>(ScramMechanism.class);
+        for (ScramCredential credential : users.credentials(name)) {
+            iterations.put(credential.mechanism(), credential.iterations());
+            salts.put(credential.mechanism(), Base64.getEncoder().encodeToString(credential.salt()));
+        }
+        return new DescribeUsers.User(name, iterations, authorizer.isSuper(name), salts);
     }
 
     private AlterQuotas.Result alterQuotas(AlterQuotas request, RequestContext context) throws InterruptedException {
-        checkLevel("quotas");
+        checkLevel(FeatureLevel.SECURITY, "quotas");
+        // Checked here as well, because a leader of an earlier version would not say why it refuses.
+        checkLevel(
+                SecurityDecisions.levelOf(request.entity(), request.set().keySet()),
+                "controller_mutation_rate and quotas of IP addresses");
         AlterQuotas.Result result = leader.apply(request, () -> metadata.alterQuotas(request), context);
         metadata.await(
                 image -> request.validateOnly()
@@ -144,8 +160,8 @@ final class SecurityHandlers {
         }
     }
 
-    private void checkLevel(String what) throws InterruptedException {
-        metadata.await(image -> image.level().includes(FeatureLevel.SECURITY), LEVEL_WITHIN);
-        metadata.image().level().require(FeatureLevel.SECURITY, what);
+    private void checkLevel(FeatureLevel needed, String what) throws InterruptedException {
+        metadata.await(image -> image.level().includes(needed), LEVEL_WITHIN);
+        metadata.image().level().require(needed, what);
     }
 }

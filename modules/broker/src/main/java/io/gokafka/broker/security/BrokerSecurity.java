@@ -43,6 +43,7 @@ import java.util.function.Supplier;
  */
 public final class BrokerSecurity implements AutoCloseable {
     private static final Duration RELOAD = Duration.ofSeconds(2);
+    private static final Duration SESSION_REVIEW = Duration.ofMillis(200);
     private static final Duration AUDIT_FLUSH = Duration.ofMillis(200);
 
     private final BrokerId self;
@@ -96,6 +97,9 @@ public final class BrokerSecurity implements AutoCloseable {
                 isOn ? authorizer : Rights.ALL,
                 quotas,
                 perAddress == 0 ? AddressLimit.NONE : new AddressCounts(perAddress, audit));
+        if (isOn) {
+            workers.add(Worker.start("password-sessions", SESSION_REVIEW, users::reviewSessions));
+        }
         certificates.ifPresent(files -> workers.add(Worker.start("tls-files", RELOAD, files::reload)));
         auditFile.ifPresent(_ -> workers.add(Worker.start("audit-log", AUDIT_FLUSH, audit::flush)));
     }

@@ -40,7 +40,10 @@ public enum FeatureLevel {
     SECURITY(5, Map.of()),
 
     /** The metadata has the racks of brokers. */
-    RACKS(6, Map.of());
+    RACKS(6, Map.of()),
+
+    /** The metadata says how each password was set, and has quotas of IP addresses and {@code controller_mutation_rate}. */
+    ACCOUNTS(7, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];

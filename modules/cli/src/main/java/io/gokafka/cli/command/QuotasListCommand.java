@@ -10,6 +10,7 @@ import io.gokafka.cli.io.Output;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -39,14 +40,29 @@ final class QuotasListCommand implements Command {
         output.show(out, () -> table(sorted), json -> json(json, sorted));
     }
 
+    /** The columns for the quotas that only Kafka's tools set are shown when such a quota exists. */
     private static Table table(Map<QuotaEntity, Map<QuotaType, Double>> quotas) {
-        Table table = Table.of("USER", "CLIENT ID", "PRODUCE/S", "CONSUME/S", "REQUESTS/S");
-        quotas.forEach((entity, limits) -> table.row(
+        boolean hasMore = quotas.values().stream()
+                .anyMatch(limits -> limits.containsKey(QuotaType.CONTROLLER_MUTATION_RATE)
+                        || limits.containsKey(QuotaType.CONNECTION_CREATION_RATE));
+        String[] heads = {
+            "USER", "CLIENT ID", "PRODUCE/S", "CONSUME/S", "REQUESTS/S", "MUTATIONS/S", "IP", "CONNECTIONS/S"
+        };
+        int columns = hasMore ? heads.length : heads.length - 3;
+        Table table = Table.of(Arrays.copyOf(heads, columns));
+        quotas.forEach((entity, limits) -> {
+            String[] cells = {
                 name(entity.user()).orElse(""),
                 name(entity.clientId()).orElse(""),
                 limit(limits, QuotaType.PRODUCER_BYTE_RATE, Quantities::bytesText),
                 limit(limits, QuotaType.CONSUMER_BYTE_RATE, Quantities::bytesText),
-                limit(limits, QuotaType.REQUEST_PERCENTAGE, Long::toString)));
+                limit(limits, QuotaType.REQUEST_PERCENTAGE, Long::toString),
+                limit(limits, QuotaType.CONTROLLER_MUTATION_RATE, Long::toString),
+                name(entity.ip()).orElse(""),
+                limit(limits, QuotaType.CONNECTION_CREATION_RATE, Long::toString)
+            };
+            table.row((Object[]) Arrays.copyOf(cells, columns));
+        });
         return table;
     }
 
@@ -61,6 +77,7 @@ final class QuotasListCommand implements Command {
             json.object()
                     .field("user", name(entity.user()).orElse(null))
                     .field("clientId", name(entity.clientId()).orElse(null));
+            name(entity.ip()).ifPresent(ip -> json.field("ip", ip));
             new TreeMap<>(limits).forEach((type, limit) -> json.name(type.key()).value(limit.doubleValue()));
             json.endObject();
         });

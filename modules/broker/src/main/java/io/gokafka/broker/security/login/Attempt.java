@@ -6,6 +6,7 @@ import io.gokafka.api.security.Session;
 import io.gokafka.broker.security.access.Hosts;
 import io.gokafka.broker.security.audit.Audit;
 import io.gokafka.broker.security.audit.AuditEvent;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -14,18 +15,29 @@ record Attempt(String mechanism, String remote, Slowdown slowdown, Audit audit) 
     /** Checks a password; {@code check} throws {@link Refusal}. */
     Session byPassword(String user, Supplier<Session> check) throws InterruptedException {
         String host = Hosts.of(remote);
-        Thread.sleep(slowdown.turn(host, user)
-                .orElseThrow(() -> new RequestException(
-                        ErrorCode.OVERLOADED,
-                        "too many logins of this user have failed from this address; try again later")));
-        try {
-            Session session = check.get();
-            slowdown.succeeded(host, user);
-            return allowed(session);
-        } catch (Refusal e) {
-            Thread.sleep(slowdown.failed(host, user));
-            throw refused(user, e);
+        if (!slowdown.admits(host, user)) {
+            audit.refused(new AuditEvent(
+                    false, user, host, "", "Login", Optional.empty(), mechanism + ": too many failures"));
+            Thread.sleep(Slowdown.LONGEST_PAUSE);
+            throw new RequestException(
+                    ErrorCode.OVERLOADED,
+                    "too many logins of this user have failed from this address; try again later");
         }
+        long began = slowdown.now();
+        try {
+            Session session = allowed(check.get());
+            sleepRest(slowdown.succeeded(host, user), began);
+            return session;
+        } catch (Refusal e) {
+            RequestException refusal = refused(user, e);
+            sleepRest(slowdown.failed(host, user), began);
+            throw refusal;
+        }
+    }
+
+    /** The pause includes the check, so that the time of an answer does not tell how long the check took. */
+    private void sleepRest(Duration pause, long began) throws InterruptedException {
+        Thread.sleep(pause.minusNanos(slowdown.now() - began));
     }
 
     /** Checks what cannot be guessed. */

@@ -140,7 +140,7 @@ public final class BrokerLogins implements Logins {
     }
 
     private Session password(String user, String password, Attempt attempt) throws InterruptedException {
-        return attempt.byPassword(user, () -> users.session(user, users.check(user, password)));
+        return attempt.byPassword(user, () -> users.login(user, password, Hosts.of(attempt.remote())));
     }
 
     private Session token(String token, Attempt attempt) {

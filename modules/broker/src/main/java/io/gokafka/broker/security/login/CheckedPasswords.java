@@ -6,47 +6,66 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Remembers which password fitted a user's credentials. After a fault many clients of one user log in at once, and the password is then
- * hashed once. Only a keyed digest of the password is kept, and only in memory.
+ * Remembers which password fits a credential, as a keyed digest in memory. Once a password has fitted, neither that password nor a wrong
+ * one is hashed for that credential again. So a flood of wrong passwords cannot delay the right one.
  *
  * <p>Threading: safe for use by several threads.
  */
 final class CheckedPasswords {
-    private static final int MOST = 1024;
+    private static final int MOST = 10_000;
 
-    private record Checked(byte[] digest, ScramCredential fitting) {}
-
-    /** By all credentials of a user, so any change of the user makes the entry useless. The oldest entry is first. */
-    private final SequencedMap<List<ScramCredential>, Checked> checked = new LinkedHashMap<>();
+    /** The entry that was used longest ago is first. */
+    private final SequencedMap<ScramCredential, byte[]> digests = new LinkedHashMap<>(16, 0.75f, true);
 
     private byte[] key = {};
 
     /**
-     * The credential that a password fits.
+     * The last of the credentials that a password fits.
      *
-     * @param credentials all that the password is checked against
-     * @param check hashes the password; throws when the password is wrong, which is never remembered
+     * @param hashing runs a task that hashes the password, and returns the task's result
      */
-    ScramCredential fitting(List<ScramCredential> credentials, String password, Supplier<ScramCredential> check) {
+    Optional<ScramCredential> fitting(
+            List<ScramCredential> credentials,
+            String password,
+            Function<Supplier<Optional<ScramCredential>>, Optional<ScramCredential>> hashing) {
         byte[] digest = ScramMechanism.SHA_256.hmac(key(), password);
-        synchronized (this) {
-            Checked known = checked.get(credentials);
-            if (known != null && MessageDigest.isEqual(known.digest(), digest)) {
-                return known.fitting();
-            }
+        Optional<ScramCredential> known = remembered(credentials, digest);
+        if (known.isPresent()
+                || credentials.stream().allMatch(each -> digestOf(each).isPresent())) {
+            return known;
         }
-        ScramCredential fitting = check.get();
-        synchronized (this) {
-            checked.putLast(credentials, new Checked(digest, fitting));
-            if (checked.size() > MOST) {
-                checked.pollFirstEntry();
-            }
+        // After a fault many clients of one user log in at once. Only the first task in the queue has to hash.
+        return hashing.apply(() -> remembered(credentials, digest).or(() -> {
+            credentials.stream()
+                    .filter(each -> digestOf(each).isEmpty() && each.isOf(password))
+                    .forEach(each -> remember(each, digest));
+            return remembered(credentials, digest);
+        }));
+    }
+
+    private Optional<ScramCredential> remembered(List<ScramCredential> credentials, byte[] digest) {
+        return credentials.reversed().stream()
+                .filter(each -> digestOf(each)
+                        .filter(known -> MessageDigest.isEqual(known, digest))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private synchronized Optional<byte[]> digestOf(ScramCredential credential) {
+        return Optional.ofNullable(digests.get(credential));
+    }
+
+    private synchronized void remember(ScramCredential credential, byte[] digest) {
+        digests.put(credential, digest);
+        if (digests.size() > MOST) {
+            digests.pollFirstEntry();
         }
-        return fitting;
     }
 
     /** Drawn at the first login, so that a start does not wait for it. */

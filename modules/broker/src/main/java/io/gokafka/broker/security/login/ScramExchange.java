@@ -71,7 +71,7 @@ final class ScramExchange implements SaslExchange {
             if (!proves(proof, sent.credential(), transcript)) {
                 throw users.wrong(sent.user());
             }
-            return users.session(sent.user(), sent.credential());
+            return users.login(sent.user(), sent.credential());
         });
         return "v=" + base64(mechanism.hmac(sent.credential().serverKey(), transcript));
     }

@@ -3,78 +3,132 @@ package io.gokafka.broker.security.login;
 import io.gokafka.broker.group.text.Printable;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Optional;
+import java.util.LinkedHashSet;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.function.LongSupplier;
 
 /**
- * Slows down the guessing of passwords. After three failures for a user from an address, its logins from there take turns, with pauses
- * that double up to two seconds. Right passwords wait as well: else a guesser would know the outcome without waiting. Other users at
- * that address, and the same user elsewhere, are not held up.
+ * Slows down the guessing of passwords. After three failures for a user from an address, the answers to its logins from there wait for a
+ * pause that doubles up to two seconds. The right password waits for the pause as well, or a guesser would know the outcome at once. Wrong
+ * passwords also take turns, so they wait longer. The right password never waits for a turn.
  *
- * <p>Threading: safe for use by several threads. It only computes the times.
+ * <p>A guesser could open more connections instead of waiting. So an address from which the user has never logged in gets only a few checks
+ * in each pause. Other addresses get every check: clients with an old password must not lock out the right one beside them.
+ *
+ * <p>Threading: safe for use by several threads. It only computes the times, which count from the beginning of the check.
  */
 final class Slowdown {
+    static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+
     private static final int FREE_FOR_USER = 3;
     private static final int FREE_FOR_ADDRESS = 30;
-    private static final long FIRST_PAUSE = Duration.ofMillis(125).toNanos();
+    private static final int CHECKS_IN_A_PAUSE = 16;
     private static final int DOUBLINGS = 4;
-    private static final long LONGEST_QUEUE = Duration.ofSeconds(8).toNanos();
+    private static final long FIRST_PAUSE = LONGEST_PAUSE.toNanos() >> DOUBLINGS;
+
+    /** Longer than hashing takes, so that the time of a refusal does not tell whether the user exists. */
+    private static final long SHORTEST_REFUSAL = Duration.ofMillis(200).toNanos();
+
+    private static final long LONGEST_REFUSAL = Duration.ofSeconds(8).toNanos();
     private static final long MEMORY = Duration.ofMinutes(10).toNanos();
+
+    /** A right password ends the pauses only after so long without a failure. Else each login of a client would help a guesser beside it. */
+    private static final long QUIET = Duration.ofSeconds(10).toNanos();
+
     private static final int MOST = 20_000;
 
-    private record Failures(int count, long next) {}
+    /** The failures of a user from an address, or of an address. Times are in nanoseconds. */
+    private static final class Failures {
+        int count;
+        long last;
+        long nextTurn;
+        long checksSince;
+        int checks;
+
+        Failures(long now) {
+            last = now;
+            nextTurn = now;
+            checksSince = now;
+        }
+    }
 
     private final LongSupplier nanos;
     private final SequencedMap<String, Failures> failures = new LinkedHashMap<>();
+    private final SequencedSet<String> loggedIn = new LinkedHashSet<>();
 
     Slowdown(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
-    /** How long a login waits before it is checked; empty when too many wait already. */
-    synchronized Optional<Duration> turn(String host, String user) {
-        Failures known = current(key(host, user));
-        if (known.count() < FREE_FOR_USER) {
-            return Optional.of(Duration.ZERO);
+    /** The time in nanoseconds. */
+    long now() {
+        return nanos.getAsLong();
+    }
+
+    /** Whether a password may be checked now. */
+    synchronized boolean admits(String host, String user) {
+        String key = key(host, user);
+        Failures known = current(key);
+        if (known.count < FREE_FOR_USER || loggedIn.contains(key) || isLoopback(host)) {
+            return true;
         }
         long now = nanos.getAsLong();
-        long wait = Math.max(0, known.next() - now) + pause(known.count() - FREE_FOR_USER);
-        if (wait > LONGEST_QUEUE) {
-            return Optional.empty();
+        if (now - known.checksSince >= LONGEST_PAUSE.toNanos()) {
+            known.checksSince = now;
+            known.checks = 0;
         }
-        failures.putLast(key(host, user), new Failures(known.count(), now + wait));
-        return Optional.of(Duration.ofNanos(wait));
+        return known.checks++ < CHECKS_IN_A_PAUSE;
     }
 
-    /** Counts a failure, and tells how long its answer waits: that slows an address which tries many users. */
+    /** Counts a failure, and tells how long its answer waits. An address that tries many users gets late answers, too. */
     synchronized Duration failed(String host, String user) {
-        var _ = count(key(host, user));
-        int ofAddress = count(host);
-        return ofAddress < FREE_FOR_ADDRESS ? Duration.ZERO : Duration.ofNanos(pause(ofAddress - FREE_FOR_ADDRESS));
+        long now = nanos.getAsLong();
+        Failures ofUser = count(key(host, user));
+        long turn =
+                Math.min(Math.max(0, ofUser.nextTurn - now) + pause(ofUser.count - 1 - FREE_FOR_USER), LONGEST_REFUSAL);
+        ofUser.nextTurn = now + turn;
+        long ofAddress = pause(count(host).count - FREE_FOR_ADDRESS);
+        return Duration.ofNanos(Math.max(SHORTEST_REFUSAL, Math.max(turn, ofAddress)));
     }
 
-    synchronized void succeeded(String host, String user) {
-        failures.remove(key(host, user));
-    }
-
-    private int count(String key) {
+    /** Notes a right password, and tells how long its answer waits: at most {@link #LONGEST_PAUSE}. */
+    synchronized Duration succeeded(String host, String user) {
+        String key = key(host, user);
+        loggedIn.addLast(key);
+        if (loggedIn.size() > MOST) {
+            loggedIn.removeFirst();
+        }
         Failures known = current(key);
-        failures.putLast(key, new Failures(known.count() + 1, Math.max(known.next(), nanos.getAsLong())));
+        if (nanos.getAsLong() - known.last >= QUIET) {
+            failures.remove(key);
+        }
+        return Duration.ofNanos(pause(known.count - FREE_FOR_USER));
+    }
+
+    private Failures count(String key) {
+        Failures known = current(key);
+        known.count = Math.min(known.count + 1, FREE_FOR_ADDRESS + DOUBLINGS);
+        known.last = nanos.getAsLong();
+        failures.putLast(key, known);
         if (failures.size() > MOST) {
             failures.pollFirstEntry();
         }
-        return known.count() + 1;
+        return known;
     }
 
     private Failures current(String key) {
         long now = nanos.getAsLong();
         Failures known = failures.get(key);
-        return known == null || now - known.next() > MEMORY ? new Failures(0, now) : known;
+        return known == null || now - known.last > MEMORY ? new Failures(now) : known;
     }
 
     private static long pause(int beyondFree) {
-        return FIRST_PAUSE << Math.min(beyondFree, DOUBLINGS);
+        return beyondFree < 0 ? 0 : FIRST_PAUSE << Math.min(beyondFree, DOUBLINGS);
+    }
+
+    private static boolean isLoopback(String host) {
+        return host.startsWith("127.") || host.equals("::1") || host.equals("0:0:0:0:0:0:0:1");
     }
 
     private static String key(String host, String user) {

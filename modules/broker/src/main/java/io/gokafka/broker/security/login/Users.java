@@ -3,34 +3,66 @@ package io.gokafka.broker.security.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.tls.CryptoThreads;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.Password;
+import io.gokafka.broker.metadata.SecurityImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The users that have passwords: those of the metadata, and the initial ones of a file. Safe for use by several threads. */
 public final class Users {
     private final Map<String, List<ScramCredential>> initial;
     private final Supplier<ClusterImage> image;
+    private final LongSupplier nanos;
     private final CheckedPasswords checked = new CheckedPasswords();
+
+    /** The sessions that some client still holds. Guarded by itself. */
+    private final Set<PasswordSession> sessions = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /** The session that the next login shares, by user and mechanism. Guarded by {@link #sessions}. */
+    private final Map<String, WeakReference<PasswordSession>> shared = new HashMap<>();
+
+    private final ReentrantLock reviewing = new ReentrantLock();
+
+    private record Imitation(SecurityImage of, Decoys decoys) {}
+
+    private volatile @Nullable Imitation imitation;
+
+    /** What {@link #reviewSessions} has last gone through; null when it has to go through the sessions again. */
+    private final AtomicReference<@Nullable SecurityImage> reviewed = new AtomicReference<>();
 
     /** Takes the initial users, and where the others are. */
     public Users(Map<String, List<ScramCredential>> initial, Supplier<ClusterImage> image) {
+        this(initial, image, System::nanoTime);
+    }
+
+    Users(Map<String, List<ScramCredential>> initial, Supplier<ClusterImage> image, LongSupplier nanos) {
         this.initial = initial;
         this.image = image;
+        this.nanos = nanos;
     }
 
     /**
@@ -64,7 +96,11 @@ public final class Users {
 
     /** A user's credentials; none when there is no such user. */
     public List<ScramCredential> credentials(String name) {
-        return image.get().security().users().getOrDefault(name, initial(name));
+        return password(name).credentials();
+    }
+
+    private Password password(String name) {
+        return image.get().security().password(name, initial(name));
     }
 
     /** A user's credentials in the file. */
@@ -81,49 +117,67 @@ public final class Users {
                 .toList();
     }
 
-    /**
-     * What a login is checked against. An unknown user gets a credential that no password fits, with a salt that is the same each time and
-     * on each broker. So neither the answers nor their time tell who exists.
-     */
+    /** What a SCRAM login is checked against. An unknown user gets a decoy, so the answers do not tell who exists. */
     ScramCredential toCheck(String name, ScramMechanism mechanism) {
-        String seed = mechanism.saslName() + " " + name;
-        byte[] salt = image.get()
+        Password password = password(name);
+        byte[] secret = image.get()
                 .secret()
-                .map(secret -> secret.derive(seed))
-                .orElseGet(() -> mechanism.hash(seed.getBytes(UTF_8)));
-        byte[] noKey = new byte[mechanism.length()];
-        ScramCredential decoy = new ScramCredential(
-                mechanism, ScramCredential.ITERATIONS, Arrays.copyOf(salt, ScramCredential.SALT_BYTES), noKey, noKey);
-        return credentials(name).stream()
-                .filter(each -> each.mechanism() == mechanism)
-                .findFirst()
-                .orElse(decoy);
+                .map(ofCluster -> ofCluster.derive("decoy " + name))
+                .orElseGet(() -> ScramMechanism.SHA_256.hash(name.getBytes(UTF_8)));
+        // Made for each user, so that the time does not tell either.
+        ScramCredential decoy = decoys().of(mechanism, password.credentials(), secret);
+        return password.credential(mechanism).orElse(decoy);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the image is the same object until it changes
+    private Decoys decoys() {
+        SecurityImage now = image.get().security();
+        Imitation known = imitation;
+        if (known == null || known.of() != now) {
+            known = new Imitation(
+                    now,
+                    new Decoys(names().stream()
+                            .flatMap(name -> credentials(name).stream())
+                            .toList()));
+            imitation = known;
+        }
+        return known.decoys();
     }
 
     /**
-     * The credential that a password fits. All mechanisms are tried, so that the time does not tell which ones the user has.
+     * Logs in with a password in clear text. The password of an unknown user is not hashed; {@link Slowdown} hides that by a pause.
      *
-     * @throws Refusal when there is none
-     * @throws RequestException when too many passwords wait to be checked
+     * @param host the client's IP address: addresses, and the users of one address, take turns in hashing
+     * @throws Refusal when the password is wrong
+     * @throws RequestException when too many passwords wait to be hashed
      */
-    ScramCredential check(String name, String password) {
-        // A remembered password waits in the queue, too. An answer ahead of the queue would let guesses go without
-        // their hashing.
-        return CryptoThreads.PASSWORDS.call(() -> {
-            List<ScramCredential> all = Arrays.stream(ScramMechanism.values())
-                    .map(mechanism -> toCheck(name, mechanism))
-                    .toList();
-            return checked.fitting(all, password, () -> hashAndCompare(name, password, all));
-        });
+    Session login(String name, String password, String host) {
+        Password stored = password(name);
+        ScramCredential credential =
+                fitting(stored.newest(), password, List.of(host, name)).orElseThrow(() -> wrong(name));
+        PasswordSession session = session(name, credential, stored);
+        session.learn(password);
+        if (!password(name).equals(stored)) {
+            reviewed.set(null); // the review of this change may have missed the session
+        }
+        return session;
     }
 
-    private ScramCredential hashAndCompare(String name, String password, List<ScramCredential> all) {
-        List<ScramCredential> fitting =
-                all.stream().filter(each -> each.isOf(password)).toList();
-        if (fitting.isEmpty()) {
-            throw wrong(name);
+    /**
+     * Logs in with a SCRAM proof for a credential.
+     *
+     * @throws RequestException when the credential was replaced since the login began
+     */
+    Session login(String name, ScramCredential credential) {
+        Password stored = password(name);
+        if (!stored.credentials().contains(credential)) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the password was set during the login; try again");
         }
-        return fitting.getLast();
+        return session(name, credential, stored);
+    }
+
+    private Optional<ScramCredential> fitting(List<ScramCredential> credentials, String password, List<String> source) {
+        return checked.fitting(credentials, password, task -> CryptoThreads.PASSWORDS.call(source, task));
     }
 
     /** The log tells an unknown user from a wrong password. The client is not told. */
@@ -133,20 +187,42 @@ public final class Users {
                 credentials(name).isEmpty() ? "there is no such user" : "wrong password");
     }
 
-    /** A session that lasts while the user has this credential. */
-    Session session(String name, ScramCredential credential) {
-        return new Session() {
-            @Override
-            public String user() {
-                return name;
+    private PasswordSession session(String name, ScramCredential credential, Password stored) {
+        String key = credential.mechanism() + " " + name;
+        synchronized (sessions) {
+            WeakReference<PasswordSession> known = shared.get(key);
+            PasswordSession session = known == null ? null : known.get();
+            if (session == null || !session.isOf(credential, stored.generation())) {
+                session = new PasswordSession(name, credential, stored.generation(), () -> password(name), nanos);
+                sessions.add(session);
+                shared.put(key, new WeakReference<>(session));
             }
+            return session;
+        }
+    }
 
-            @Override
-            public Optional<String> ended() {
-                return credentials(name).contains(credential)
-                        ? Optional.empty()
-                        : Optional.of("the user was deleted, or its password was changed");
+    /** Ends the sessions whose password in clear text no longer fits. Returns at once unless users have changed, and may block then. */
+    @SuppressWarnings("ReferenceEquality") // the image is the same object until it changes
+    public void reviewSessions() {
+        reviewing.lock();
+        try {
+            SecurityImage now = image.get().security();
+            if (reviewed.getAndSet(now) != now) {
+                openSessions()
+                        .forEach(session -> session.review(
+                                (credentials, password) -> fitting(credentials, password, List.of("sessions"))));
             }
-        };
+        } catch (RequestException _) {
+            reviewed.set(null); // the queue for hashing is full, so the next call tries again
+        } finally {
+            reviewing.unlock();
+        }
+    }
+
+    private List<PasswordSession> openSessions() {
+        synchronized (sessions) {
+            shared.values().removeIf(session -> session.refersTo(null));
+            return List.copyOf(sessions);
+        }
     }
 }

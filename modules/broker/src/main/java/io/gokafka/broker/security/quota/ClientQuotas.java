@@ -5,6 +5,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.Quotas;
+import io.gokafka.broker.security.access.Hosts;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The broker's {@link Quotas}: a token bucket for each entity and type, which holds one second's worth. A request is never refused. It
+ * The broker's {@link Quotas}: a token bucket for each entity and type, which holds one second's worth. A larger use
  * leaves a debt, and the client waits until that is paid.
  */
 public final class ClientQuotas implements Quotas {
@@ -56,6 +57,20 @@ public final class ClientQuotas implements Quotas {
     }
 
     @Override
+    public int reserve(RequestContext client, QuotaType type, long amount, int longestWaitMillis) {
+        Bucket bucket = bucketOf(client, type);
+        return bucket == null ? 0 : reserve(bucket, amount, longestWaitMillis);
+    }
+
+    private synchronized int reserve(Bucket bucket, long amount, int longestWaitMillis) {
+        int millis = take(bucket, 0);
+        if (millis <= longestWaitMillis) {
+            var _ = take(bucket, amount);
+        }
+        return millis;
+    }
+
+    @Override
     public OptionalDouble rate(RequestContext client, QuotaType type) {
         Bucket bucket = bucketOf(client, type);
         return bucket == null ? OptionalDouble.empty() : OptionalDouble.of(bucket.rate());
@@ -87,6 +102,9 @@ public final class ClientQuotas implements Quotas {
         if (all.isEmpty() || isBroker.test(client)) {
             return null;
         }
+        if (type == QuotaType.CONNECTION_CREATION_RATE) {
+            return bucketOfAddress(Hosts.of(client.remote()), all);
+        }
         String name = client.session().user();
         String id = client.clientId().substring(0, Math.min(client.clientId().length(), LONGEST_CLIENT_ID));
         for (Optional<String> user : choices(name)) {
@@ -100,6 +118,24 @@ public final class ClientQuotas implements Quotas {
             }
         }
         return null;
+    }
+
+    private static @Nullable Bucket bucketOfAddress(String host, Map<QuotaEntity, Map<QuotaType, Double>> all) {
+        QuotaEntity own = QuotaEntity.ofIp(host);
+        Map<QuotaType, Double> limits = all.get(own);
+        if (limits == null && host.contains(":")) { // an IPv6 address has several spellings
+            limits = all.entrySet().stream()
+                    .filter(each -> each.getKey()
+                            .ip()
+                            .filter(ip -> ip.contains(":") && Hosts.covers(ip, host))
+                            .isPresent())
+                    .map(Map.Entry::getValue)
+                    .findAny()
+                    .orElse(null);
+        }
+        Double limit = (limits == null ? all.getOrDefault(QuotaEntity.ofIp(QuotaEntity.DEFAULT), Map.of()) : limits)
+                .get(QuotaType.CONNECTION_CREATION_RATE);
+        return limit == null ? null : new Bucket(own, QuotaType.CONNECTION_CREATION_RATE, limit);
     }
 
     private static List<Optional<String>> choices(String name) {

@@ -9,7 +9,10 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class CheckedPasswordsTest {
@@ -19,31 +22,34 @@ class CheckedPasswordsTest {
     private final Users users = new Users(known, () -> ClusterImage.EMPTY);
 
     @Test
-    void rightPasswordIsHashedOnce() {
+    void nothingIsHashedOnceTheRightPasswordIsKnownAndNothingForAnUnknownUser() {
         CheckedPasswords checked = new CheckedPasswords();
         AtomicInteger hashed = new AtomicInteger();
+        Function<Supplier<Optional<ScramCredential>>, Optional<ScramCredential>> counting = task -> {
+            hashed.incrementAndGet();
+            return task.get();
+        };
         for (int i = 0; i < 3; i++) {
-            assertEquals(PENCIL.getLast(), checked.fitting(PENCIL, "pencil", () -> {
-                hashed.incrementAndGet();
-                return PENCIL.getLast();
-            }));
+            assertEquals(Optional.of(PENCIL.getLast()), checked.fitting(PENCIL, "pencil", counting));
+            assertEquals(Optional.empty(), checked.fitting(PENCIL, "guess" + i, counting));
+            assertEquals(Optional.empty(), checked.fitting(List.of(), "pencil", counting));
         }
         assertEquals(1, hashed.get());
     }
 
     @Test
     void rememberedPasswordLetsNoOtherPasswordOrUserIn() {
-        assertEquals(PENCIL.getLast(), users.check("ann", "pencil"));
-        assertThrows(Refusal.class, () -> users.check("ann", "pen"));
-        assertThrows(Refusal.class, () -> users.check("bob", "pencil"));
+        assertEquals("ann", users.login("ann", "pencil", "h").user());
+        assertThrows(Refusal.class, () -> users.login("ann", "pen", "h"));
+        assertThrows(Refusal.class, () -> users.login("bob", "pencil", "h"));
     }
 
     @Test
     void rememberedPasswordEndsWithItsCredentials() {
-        assertEquals(PENCIL.getLast(), users.check("ann", "pencil"));
+        assertEquals("ann", users.login("ann", "pencil", "h").user());
         known.put("ann", ScramCredential.allOf("pen", new SecureRandom()));
-        assertThrows(Refusal.class, () -> users.check("ann", "pencil"));
+        assertThrows(Refusal.class, () -> users.login("ann", "pencil", "h"));
         known.remove("ann");
-        assertThrows(Refusal.class, () -> users.check("ann", "pencil"));
+        assertThrows(Refusal.class, () -> users.login("ann", "pencil", "h"));
     }
 }

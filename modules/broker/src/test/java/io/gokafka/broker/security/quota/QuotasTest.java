@@ -4,13 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
 import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.Quotas;
+import io.gokafka.api.security.ThrottledRequests;
+import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.security.audit.Audit;
+import io.gokafka.tck.consensus.Await;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -18,13 +26,75 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class QuotasTest {
     private final AtomicLong now = new AtomicLong();
     private final Map<QuotaEntity, Map<QuotaType, Double>> set = new HashMap<>();
     private final Quotas quotas = new ClientQuotas(() -> set, _ -> false, now::get);
+
+    @Test
+    void aReservationIsCountedOnlyWithinItsLongestWait() {
+        limit(Optional.of("ann"), Optional.empty(), 1000);
+        RequestContext ann = new RequestContext("a", "").with(() -> "ann");
+        assertEquals(
+                List.of(0, 1000, 3000, 3000),
+                Stream.generate(() -> quotas.reserve(ann, QuotaType.PRODUCER_BYTE_RATE, 2000, 2000))
+                        .limit(4)
+                        .toList());
+        assertEquals(1000, use("ann", "a", -2000));
+    }
+
+    @Test
+    void anAddressHasItsOwnRateOfConnectionsOrElseTheDefault() {
+        QuotaType type = QuotaType.CONNECTION_CREATION_RATE;
+        set.put(QuotaEntity.ofIp(QuotaEntity.DEFAULT), Map.of(type, 1.0));
+        set.put(QuotaEntity.ofIp("10.0.0.1"), Map.of(type, 2.0));
+        set.put(QuotaEntity.ofIp("::1"), Map.of(type, 4.0));
+        assertEquals(
+                List.of(1000, 0, 3000, 3000),
+                Stream.of("10.0.0.1:1", "[0:0:0:0:0:0:0:1]:1", "10.0.0.2:1", "10.0.0.3:1")
+                        .map(remote -> quotas.use(new RequestContext("", remote), type, 4))
+                        .toList());
+    }
+
+    @Test
+    void fetchesOfManyConnectionsDoNotAllGetRecordsOnOneAllowance() {
+        set.put(new QuotaEntity(Optional.empty(), Optional.of("a")), Map.of(QuotaType.CONSUMER_BYTE_RATE, 1000.0));
+        Queue<CompletableFuture<?>> reads = new ConcurrentLinkedQueue<>();
+        Requests throttled = new ThrottledRequests(
+                new Requests() {
+                    @Override
+                    public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext client) {
+                        CompletableFuture<R> read = new CompletableFuture<>();
+                        reads.add(read);
+                        return read;
+                    }
+                },
+                quotas);
+        Fetch fetch = new Fetch(List.of(), 0, 1, Duration.ZERO, false);
+        var first = throttled.submit(fetch, new RequestContext("a", "h:1"));
+        var second = throttled.submit(fetch, new RequestContext("a", "h:2"));
+        answer(reads.remove());
+        answer(reads.remove());
+        assertEquals(List.of(true, false), List.of(first.isDone(), second.isDone()));
+
+        Await.until("the second fetch is read again", () -> !reads.isEmpty());
+        answer(reads.remove());
+        assertEquals(1010, second.join().partitions().getFirst().records().size());
+    }
+
+    @SuppressWarnings("unchecked") // only fetches are sent
+    private static void answer(CompletableFuture<?> read) {
+        ((CompletableFuture<Fetch.Result>) read)
+                .complete(new Fetch.Result(List.of(new Fetch.PartitionResult(
+                        "t", 0, Optional.empty(), 1, 0, LogSlice.of(ByteBuffer.allocate(1010))))));
+    }
 
     @Test
     void oneSecondsWorthIsFreeAndAllClientsOfAUserShareTheDebt() {

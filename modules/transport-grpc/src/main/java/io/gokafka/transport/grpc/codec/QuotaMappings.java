@@ -10,12 +10,21 @@ import io.gokafka.transport.grpc.proto.DescribeQuotasRequest;
 import io.gokafka.transport.grpc.proto.DescribeQuotasResponse;
 import io.gokafka.transport.grpc.proto.EntityQuotas;
 import io.gokafka.transport.grpc.proto.SecurityGrpc;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Changing and listing quotas. */
 final class QuotaMappings {
+    /** Clients of earlier versions refuse an answer that has another type in its first list. */
+    private static final Set<QuotaType> FIRST_TYPES =
+            Set.of(QuotaType.PRODUCER_BYTE_RATE, QuotaType.CONSUMER_BYTE_RATE, QuotaType.REQUEST_PERCENTAGE);
+
     static final Mapping<AlterQuotas, AlterQuotas.Result, AlterQuotasRequest, AlterQuotasResponse> ALTER =
             new FunctionMapping<>(
                     AlterQuotas.class,
@@ -46,19 +55,39 @@ final class QuotaMappings {
                     _ -> DescribeQuotasRequest.getDefaultInstance(),
                     _ -> new DescribeQuotas(),
                     answer -> DescribeQuotasResponse.newBuilder()
-                            .addAllQuotas(answer.quotas().entrySet().stream()
-                                    .map(each -> write(each.getKey(), each.getValue()))
-                                    .toList())
+                            .addAllQuotas(write(answer, FIRST_TYPES::contains))
+                            .addAllMoreQuotas(write(answer, type -> !FIRST_TYPES.contains(type)))
                             .build(),
-                    message -> new DescribeQuotas.Result(message.getQuotasList().stream()
-                            .collect(Collectors.toMap(QuotaMappings::entity, QuotaMappings::limits))));
+                    QuotaMappings::read);
 
     private QuotaMappings() {}
+
+    private static List<EntityQuotas> write(DescribeQuotas.Result answer, Predicate<QuotaType> isWanted) {
+        List<EntityQuotas> messages = new ArrayList<>();
+        answer.quotas().forEach((entity, limits) -> {
+            Map<QuotaType, Double> wanted = new HashMap<>(limits);
+            wanted.keySet().removeIf(isWanted.negate());
+            if (!wanted.isEmpty()) {
+                messages.add(write(entity, wanted));
+            }
+        });
+        return messages;
+    }
+
+    private static DescribeQuotas.Result read(DescribeQuotasResponse message) {
+        Map<QuotaEntity, Map<QuotaType, Double>> all = new HashMap<>();
+        Stream.concat(message.getQuotasList().stream(), message.getMoreQuotasList().stream())
+                .forEach(each -> all.computeIfAbsent(entity(each), _ -> new EnumMap<>(QuotaType.class))
+                        .putAll(limits(each)));
+        all.replaceAll((_, limits) -> Map.copyOf(limits));
+        return new DescribeQuotas.Result(all);
+    }
 
     private static EntityQuotas write(QuotaEntity entity, Map<QuotaType, Double> limits) {
         EntityQuotas.Builder message = EntityQuotas.newBuilder();
         entity.user().ifPresent(message::setUser);
         entity.clientId().ifPresent(message::setClientId);
+        entity.ip().ifPresent(message::setIp);
         limits.forEach((type, limit) -> message.putLimits(type.key(), limit));
         return message.build();
     }
@@ -66,7 +95,8 @@ final class QuotaMappings {
     private static QuotaEntity entity(EntityQuotas message) {
         return new QuotaEntity(
                 Values.text(message.hasUser(), message.getUser()),
-                Values.text(message.hasClientId(), message.getClientId()));
+                Values.text(message.hasClientId(), message.getClientId()),
+                Values.text(message.hasIp(), message.getIp()));
     }
 
     private static Map<QuotaType, Double> limits(EntityQuotas message) {

@@ -64,13 +64,16 @@ final class UserMappings {
         UserDescription.Builder message =
                 UserDescription.newBuilder().setName(user.name()).setSuperUser(user.isSuper());
         user.iterations().forEach((mechanism, iterations) -> message.putIterations(mechanism.saslName(), iterations));
+        user.salts().forEach((mechanism, salt) -> message.putSalts(mechanism.saslName(), salt));
         return message.build();
     }
 
     private static DescribeUsers.User read(UserDescription user) {
         Map<ScramMechanism, Integer> iterations = new EnumMap<>(ScramMechanism.class);
         user.getIterationsMap().forEach((name, count) -> iterations.put(mechanism(name), count));
-        return new DescribeUsers.User(user.getName(), iterations, user.getSuperUser());
+        Map<ScramMechanism, String> salts = new EnumMap<>(ScramMechanism.class);
+        user.getSaltsMap().forEach((name, salt) -> salts.put(mechanism(name), salt));
+        return new DescribeUsers.User(user.getName(), iterations, user.getSuperUser(), salts);
     }
 
     private static ScramMechanism mechanism(String name) {

@@ -27,7 +27,7 @@ public final class Login {
     private final String remote;
     private volatile Optional<Session> session;
     private @Nullable SaslExchange exchange;
-    private boolean isUnframed;
+    private volatile boolean isUnframed;
     private boolean hasFailed;
 
     private Login(Optional<Logins> logins, boolean encrypted, String remote, Optional<Session> session) {
@@ -121,6 +121,11 @@ public final class Login {
             return response.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
                     .setErrorMessage(e.getMessage());
         }
+    }
+
+    /** Whether the client has used version 0 of the handshake, as clients from before Kafka 1.0 do. For any thread. */
+    public boolean isUnframed() {
+        return isUnframed;
     }
 
     /** Whether the next message is the mechanism's alone, without a request around it: so it is after version 0 of the handshake. */

@@ -1,9 +1,11 @@
 package io.gokafka.transport.kafka.api;
 
 import io.gokafka.api.storage.LogSlice;
+import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordsSend;
 
 /**
@@ -28,6 +30,21 @@ public record SliceRecords(LogSlice slice) implements BaseRecords {
     public static void closeAll(ApiMessage answer) {
         if (answer instanceof FetchResponseData fetched) {
             fetched.responses().forEach(topic -> topic.partitions().forEach(partition -> close(partition.records())));
+        }
+    }
+
+    /** Closes all slices of an answer, and takes them out of it. The client asks for the same offsets again. */
+    public static void removeAll(ApiMessage answer) {
+        if (answer instanceof FetchResponseData fetched) {
+            for (FetchResponseData.FetchableTopicResponse topic : fetched.responses()) {
+                for (FetchResponseData.PartitionData partition : topic.partitions()) {
+                    close(partition.records());
+                    partition.setRecords(MemoryRecords.EMPTY);
+                    if (partition.abortedTransactions() != null) {
+                        partition.setAbortedTransactions(List.of());
+                    }
+                }
+            }
         }
     }
 

@@ -32,6 +32,7 @@ import org.apache.kafka.common.message.DescribeClientQuotasResponseData.ValueDat
 record QuotaApis(Requests requests) {
     private static final String USER = "user";
     private static final String CLIENT_ID = "client-id";
+    private static final String IP = "ip";
     private static final byte EXACT = 0;
     private static final byte DEFAULT = 1;
 
@@ -58,6 +59,7 @@ record QuotaApis(Requests requests) {
         EntryData entry = new EntryData();
         entity.user().ifPresent(name -> entry.entity().add(part(USER, name)));
         entity.clientId().ifPresent(name -> entry.entity().add(part(CLIENT_ID, name)));
+        entity.ip().ifPresent(name -> entry.entity().add(part(IP, name)));
         quotas.forEach((type, limit) ->
                 entry.values().add(new ValueData().setKey(type.key()).setValue(limit)));
         return entry;
@@ -101,7 +103,7 @@ record QuotaApis(Requests requests) {
         return response;
     }
 
-    /** To take back a kind of quota that gokafka lacks succeeds, as it is not set. */
+    /** Removing an unknown kind of quota succeeds, as in Kafka. */
     private void change(AlterClientQuotasRequestData.EntryData entry, boolean validateOnly, Call call)
             throws InterruptedException {
         Map<QuotaType, Double> set = new EnumMap<>(QuotaType.class);
@@ -115,7 +117,7 @@ record QuotaApis(Requests requests) {
             } else {
                 set.put(
                         type.orElseThrow(() -> invalid(
-                                "the quotas are producer_byte_rate, consumer_byte_rate and request_percentage, not "
+                                "the quotas are producer_byte_rate, consumer_byte_rate, request_percentage, controller_mutation_rate and connection_creation_rate, not "
                                         + op.key())),
                         op.value());
             }
@@ -128,14 +130,17 @@ record QuotaApis(Requests requests) {
     private static QuotaEntity entity(AlterClientQuotasRequestData.EntryData entry) {
         Map<String, String> names = new HashMap<>();
         for (AlterClientQuotasRequestData.EntityData part : entry.entity()) {
-            boolean isKnown = List.of(USER, CLIENT_ID).contains(part.entityType()) && !"".equals(part.entityName());
+            boolean isKnown = List.of(USER, CLIENT_ID, IP).contains(part.entityType()) && !"".equals(part.entityName());
             if (!isKnown
                     || names.put(part.entityType(), Objects.requireNonNullElse(part.entityName(), QuotaEntity.DEFAULT))
                             != null) {
-                throw invalid("a quota is for one user, one client-id, or both, and no name is empty");
+                throw invalid("a quota is for one user, one client-id, both, or one ip, and no name is empty");
             }
         }
-        return new QuotaEntity(Optional.ofNullable(names.get(USER)), Optional.ofNullable(names.get(CLIENT_ID)));
+        return new QuotaEntity(
+                Optional.ofNullable(names.get(USER)),
+                Optional.ofNullable(names.get(CLIENT_ID)),
+                Optional.ofNullable(names.get(IP)));
     }
 
     private static RequestException invalid(String message) {

@@ -37,6 +37,7 @@ final class Connection {
     private final Signpost signpost;
     private final Consumer<Connection> onEnd;
     private final Progress progress;
+    private final NewLogin newLogin;
     private final FrameReader frames;
     private final Lane lane = new Lane(PIPELINE);
     private final AnswerWriter answers;
@@ -66,6 +67,7 @@ final class Connection {
         dispatcher = new Dispatcher(entrance.endpoint(), entrance.security().rights(), throttle);
         this.onEnd = onEnd;
         progress = new Progress(limits.nanos());
+        newLogin = new NewLogin(progress, throttle, limits.nanos());
         frames = new FrameReader(link.in(), limits.frames(), limits.memory(), progress, this::cutOffSlow);
         answers = new AnswerWriter(link.out(), lane, progress, remote);
         throttledProduce = new ThrottledProduce(throttle, answers);
@@ -80,6 +82,7 @@ final class Connection {
 
     private void read() {
         try {
+            throttle.admit(remote);
             Login login = link.enter();
             boolean more = true;
             while (more) {
@@ -143,6 +146,7 @@ final class Connection {
         boolean handedOver = false;
         boolean entered = false;
         try {
+            throttle.beforeRequest(frame, login, remote);
             boolean isThrottledProduce = throttle.lasts(ThrottledProduce.SHORTEST_WAIT)
                     && frame.api().key() == ApiKeys.PRODUCE;
             lane.enter(frame.api().isPipelined() && !isThrottledProduce);
@@ -163,6 +167,7 @@ final class Connection {
             answers.add(pending);
             handedOver = true;
         } finally {
+            throttle.afterRequest();
             if (!handedOver) {
                 frame.memory().close();
                 if (entered) {
@@ -260,6 +265,9 @@ final class Connection {
     /** Closes the connection if nothing has gone over it for too long, or its session has ended. */
     void closeIfStale(Duration idleTimeout) {
         link.objection().ifPresent(this::expel);
+        if (!draining && link.login().filter(newLogin::isDue).isPresent()) {
+            drain();
+        }
         if (progress.isStale(idleTimeout)) {
             LOG.log(Level.DEBUG, "connection of {0} is closed: nothing went over it for too long", remote);
             close();

@@ -82,6 +82,11 @@ final class Link {
         return !isPlain() && socket.isOpen() && login.flatMap(Login::session).isEmpty();
     }
 
+    /** Empty until the client has {@linkplain #enter entered}. */
+    Optional<Login> login() {
+        return login;
+    }
+
     /** Why the client may not stay, if it may not. */
     Optional<String> objection() {
         if (isEntering() && nanos.getAsLong() - accepted > LOGIN_TIME.toNanos()) {

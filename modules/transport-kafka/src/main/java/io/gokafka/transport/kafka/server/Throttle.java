@@ -1,7 +1,9 @@
 package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.request.BrokerProof;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Session;
@@ -22,13 +24,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds one connection back when its client is over a quota. The answer goes out at once and says for how long; for that time no request
- * is taken (KIP-219).
+ * is taken (KIP-219). A fetch over its quota is answered without records, as by Kafka.
  *
  * <p>Safe for use by several threads.
  */
 final class Throttle {
     /** Bytes a second. Linux lets a receive buffer grow to 32 MiB, which a client with a higher quota works off within its time-outs. */
     private static final double LOW_QUOTA = 2 << 20;
+
+    /** A fetch that has waited out an empty answer gets records while the debt is below this. Else faster connections could starve it. */
+    private static final int DEBT_AFTER_A_WAIT_MILLIS = 10_000;
+
+    /** A new connection waits at most so long for the quota of its address, as in Kafka. */
+    private static final int CONNECTION_WAIT_MILLIS = 1000;
 
     /** The generated messages have no interface for this field. */
     private static final ClassValue<Optional<Method>> SETTERS = new ClassValue<>() {
@@ -46,32 +54,88 @@ final class Throttle {
     private final AtomicLong until;
     private volatile boolean wasOver;
     private @Nullable RequestContext newClient; // the reader's
-    private boolean hasProduced; // the reader's
+    private volatile boolean hasProduced;
+    private volatile int pauseMillis;
+    private boolean wasAnsweredEmpty; // the writer's
+    private final FirstRequests first;
 
     Throttle(Quotas quotas, LongSupplier nanos) {
         this.quotas = quotas;
         this.nanos = nanos;
         until = new AtomicLong(nanos.getAsLong());
+        first = new FirstRequests(quotas);
+    }
+
+    /**
+     * Counts the new connection, and waits until its address is within {@code connection_creation_rate}.
+     *
+     * @throws RequestException when that would take too long
+     */
+    void admit(String remote) throws InterruptedException {
+        int millis = quotas.reserve(
+                new RequestContext("", remote), QuotaType.CONNECTION_CREATION_RATE, 1, CONNECTION_WAIT_MILLIS);
+        holdFor(Math.min(millis, CONNECTION_WAIT_MILLIS));
+        await();
+        if (millis > CONNECTION_WAIT_MILLIS) {
+            throw new RequestException(ErrorCode.OVERLOADED, "the address is over its connection_creation_rate");
+        }
+    }
+
+    /** A request was read. {@link #afterRequest} must follow. Fails as {@link FirstRequests#begin}. */
+    void beforeRequest(Frame frame, Login login, String remote) {
+        holdFor(first.begin(frame, login, remote));
+    }
+
+    /** The request was handed to its API, or dropped. */
+    void afterRequest() {
+        first.end();
+    }
+
+    /** From now on each answer asks the client to pause for so long. Requests are still read. */
+    void askForPause(Duration time) {
+        pauseMillis = (int) time.toMillis();
+    }
+
+    /** Whether the client has sent a Produce request. */
+    boolean hasProduced() {
+        return hasProduced;
     }
 
     /** Counts a request; returns what counts its answer, and writes the time into it. */
     Consumer<ApiMessage> count(ApiKeys key, short version, int bytes, RequestContext client) {
-        hasProduced |= key == ApiKeys.PRODUCE;
+        if (key == ApiKeys.PRODUCE && !hasProduced) {
+            hasProduced = true;
+        }
         newClient = Login.isStep(key) && !hasProduced ? client : null;
         if (Login.isStep(key)) {
             return _ -> {};
         }
         int ofRequest = Math.max(
-                use(client, QuotaType.REQUEST_PERCENTAGE, 1),
-                key == ApiKeys.PRODUCE ? use(client, QuotaType.PRODUCER_BYTE_RATE, bytes) : 0);
+                use(client, QuotaType.REQUEST_PERCENTAGE, first.unreserved(QuotaType.REQUEST_PERCENTAGE, 1)),
+                key == ApiKeys.PRODUCE
+                        ? use(
+                                client,
+                                QuotaType.PRODUCER_BYTE_RATE,
+                                first.unreserved(QuotaType.PRODUCER_BYTE_RATE, bytes))
+                        : 0);
         return answer -> {
-            int millis = Math.max(
-                    ofRequest,
-                    key == ApiKeys.FETCH ? use(client, QuotaType.CONSUMER_BYTE_RATE, SliceRecords.bytes(answer)) : 0);
+            int millis =
+                    Math.max(Math.max(ofRequest, pauseMillis), key == ApiKeys.FETCH ? countFetched(answer, client) : 0);
             if (millis > 0 && key.messageType.responseSchemas()[version].get("throttle_time_ms") != null) {
                 tell(answer, millis);
             }
         };
+    }
+
+    private int countFetched(ApiMessage answer, RequestContext client) {
+        int allowedMillis = wasAnsweredEmpty ? DEBT_AFTER_A_WAIT_MILLIS : 0;
+        int bytes = SliceRecords.bytes(answer);
+        boolean isOver = quotas.reserve(client, QuotaType.CONSUMER_BYTE_RATE, bytes, allowedMillis) > allowedMillis;
+        wasAnsweredEmpty = isOver && bytes > 0;
+        if (wasAnsweredEmpty) {
+            SliceRecords.removeAll(answer);
+        }
+        return use(client, QuotaType.CONSUMER_BYTE_RATE, 0);
     }
 
     /**
@@ -89,11 +153,15 @@ final class Throttle {
 
     private int use(RequestContext client, QuotaType type, long amount) {
         int millis = quotas.use(client, type, amount);
+        holdFor(millis);
+        return millis;
+    }
+
+    private void holdFor(int millis) {
         if (millis > 0) {
             until.accumulateAndGet(nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(millis), Math::max);
             wasOver = true;
         }
-        return millis;
     }
 
     private static void tell(ApiMessage answer, int millis) {
