@@ -7,27 +7,33 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.KeyStoreException;
+import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.UnrecoverableKeyException;
-import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Certificates and a private key, as PEM or as a key store (PKCS#12, JKS). Immutable. All methods throw {@link ConfigException} that names
- * the file and says what is wrong with it.
+ * Certificates, a private key or revocation lists, as PEM, DER, PKCS#7 or a key store (PKCS#12, JKS). Immutable. All methods throw
+ * {@link ConfigException} that names the file, says what is wrong with it, and gives the command that converts it.
  */
 public final class KeyFile {
     private static final int MAX_BYTES = 4 << 20;
+
+    /** How many of a file's first certificates may belong to its key. TLS allows a chain of ten. */
+    private static final int LONGEST_CHAIN = 32;
 
     private final String source;
     private final byte[] bytes;
@@ -49,6 +55,10 @@ public final class KeyFile {
             return new KeyFile(file.toString(), bytes, password);
         } catch (NoSuchFileException e) {
             throw new ConfigException(file + " does not exist");
+        } catch (AccessDeniedException e) {
+            String user = System.getProperty("user.name");
+            throw new ConfigException(file + " cannot be read by the user " + user
+                    + "; make a copy for that user by: sudo install -m 600 -o " + user + " " + file + " FOLDER");
         } catch (IOException e) {
             throw new ConfigException(file + " cannot be read: " + e);
         }
@@ -62,68 +72,178 @@ public final class KeyFile {
     /** All certificates, in the file's order; at least one. */
     public List<X509Certificate> certificates() {
         try {
-            List<X509Certificate> found = isPem() ? Pem.certificates(text()) : certificatesOf(store());
+            if (KeyStores.isOne(bytes)) {
+                return new KeyStores(source, bytes, password).certificates();
+            }
+            CertificateFactory factory = CertificateFactory.getInstance("X.509");
+            List<X509Certificate> found = new ArrayList<>();
+            for (byte[] each : isDer() ? List.of(bytes) : contents("CERTIFICATE", "PKCS7")) {
+                // A TRUSTED CERTIFICATE of OpenSSL has its trust settings behind the certificate.
+                factory.generateCertificates(
+                                new ByteArrayInputStream(Der.read(each).encoded()))
+                        .forEach(certificate -> found.add((X509Certificate) certificate));
+            }
             if (found.isEmpty()) {
-                throw new ConfigException(source + " has no certificate");
+                throw lacks("certificate");
             }
             return found;
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new ConfigException(source + " has a damaged certificate: " + e.getMessage());
+        } catch (ConfigException e) {
+            throw e;
+        } catch (GeneralSecurityException | RuntimeException e) { // the JDK's parser has unchecked failures, too
+            throw new ConfigException(source + " has a damaged certificate: " + e.getMessage()
+                    + "; inspect the file by: openssl storeutl -noout -text " + source);
         }
     }
 
-    /** This file's certificate chain with its private key. The key is in {@code keyFile}, which may be this file; a key store has both. */
+    /** All certificate revocation lists (RFC 5280), as PEM or DER; at least one. */
+    public List<X509CRL> revocationLists() {
+        try {
+            CertificateFactory factory = CertificateFactory.getInstance("X.509");
+            List<X509CRL> found = new ArrayList<>();
+            for (byte[] each : isDer() ? List.of(bytes) : contents("X509 CRL")) {
+                found.add((X509CRL) factory.generateCRL(
+                        new ByteArrayInputStream(Der.read(each).encoded())));
+            }
+            if (found.isEmpty()) {
+                throw lacks("revocation list (X509 CRL)");
+            }
+            return found;
+        } catch (ConfigException e) {
+            throw e;
+        } catch (GeneralSecurityException | RuntimeException e) {
+            throw new ConfigException(source + " has a damaged revocation list: " + e.getMessage()
+                    + "; inspect the file by: openssl crl -noout -text -in " + source);
+        }
+    }
+
+    /** Whether the file is PEM with a revocation list among its blocks. OpenSSL allows such lists in a file of authorities. */
+    public boolean hasRevocationList() {
+        return text().contains(Pem.BEGIN + "X509 CRL");
+    }
+
+    /**
+     * A private key with its certificate and the issuers of that certificate, from the certificate upwards. The certificates may stand in
+     * any order in this file. The key is in {@code keyFile}, which may be this file; a key store has both.
+     */
     public KeyStore.PrivateKeyEntry identity(KeyFile keyFile) {
         try {
-            if (!isPem()) {
-                return identityOf(store());
-            }
-            List<X509Certificate> chain = certificates();
-            PrivateKey key = Pem.privateKey(
-                    keyFile.text(), keyFile.password, chain.getFirst().getPublicKey());
-            return new KeyStore.PrivateKeyEntry(key, chain.toArray(X509Certificate[]::new));
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new ConfigException(keyFile.source + " has no private key for the first certificate of " + source
-                    + ": " + e.getMessage());
+            KeyStore.PrivateKeyEntry own =
+                    KeyStores.isOne(bytes) ? new KeyStores(source, bytes, password).identity() : pairWith(keyFile);
+            checkKind((X509Certificate) own.getCertificate());
+            return own;
+        } catch (ConfigException e) {
+            throw e;
+        } catch (GeneralSecurityException | RuntimeException e) {
+            throw new ConfigException(keyFile.source + " has a damaged private key: " + e.getMessage()
+                    + "; inspect the file by: openssl pkey -noout -check -in " + keyFile.source);
         }
     }
 
-    private KeyStore.PrivateKeyEntry identityOf(KeyStore store) throws GeneralSecurityException {
-        for (String alias : Collections.list(store.aliases())) {
-            if (store.isKeyEntry(alias) && store.getKey(alias, password.toCharArray()) instanceof PrivateKey key) {
-                return new KeyStore.PrivateKeyEntry(key, store.getCertificateChain(alias));
+    private KeyStore.PrivateKeyEntry pairWith(KeyFile keyFile) throws GeneralSecurityException {
+        List<X509Certificate> all =
+                certificates().stream().distinct().limit(LONGEST_CHAIN).toList();
+        byte[] encoded = keyFile.privateKey();
+        for (X509Certificate certificate : all) {
+            Optional<PrivateKey> key = PrivateKeys.of(encoded, certificate.getPublicKey());
+            if (key.isPresent()) {
+                return new KeyStore.PrivateKeyEntry(key.get(), chain(certificate, all));
             }
         }
-        throw new KeyStoreException("it has certificates only");
+        checkKind(all.getFirst());
+        throw new ConfigException("the key in " + keyFile.source + " belongs to no certificate in " + source
+                + "; these must print the same: openssl pkey -pubout -in " + keyFile.source
+                + "; openssl x509 -noout -pubkey -in " + source);
     }
 
-    private static List<X509Certificate> certificatesOf(KeyStore store) throws KeyStoreException {
-        List<X509Certificate> found = new ArrayList<>();
-        for (String alias : Collections.list(store.aliases())) {
-            Certificate[] chain = store.getCertificateChain(alias);
-            if ((chain == null ? store.getCertificate(alias) : chain[chain.length - 1])
-                    instanceof X509Certificate each) {
-                found.add(each);
+    private static X509Certificate[] chain(X509Certificate own, List<X509Certificate> all) {
+        List<X509Certificate> chain = new ArrayList<>(List.of(own));
+        for (int i = 0; i < chain.size(); i++) {
+            for (X509Certificate each : all) {
+                if (each.getSubjectX500Principal().equals(chain.get(i).getIssuerX500Principal())
+                        && !chain.contains(each)) {
+                    chain.add(each);
+                }
             }
         }
-        return found;
+        return chain.toArray(X509Certificate[]::new);
     }
 
-    private KeyStore store() throws GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12"); // reads JKS as well
+    private void checkKind(X509Certificate certificate) {
+        PrivateKeys.objection(certificate.getPublicKey()).ifPresent(kind -> {
+            throw new ConfigException("the certificate in " + source + " has " + kind
+                    + ", which TLS cannot use; get a certificate for a new key: "
+                    + "openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out new.key");
+        });
+    }
+
+    private byte[] privateKey() throws GeneralSecurityException {
+        if (KeyStores.isOne(bytes)) {
+            return new KeyStores(source, bytes, password)
+                    .identity()
+                    .getPrivateKey()
+                    .getEncoded();
+        }
         try {
-            store.load(new ByteArrayInputStream(bytes), password.toCharArray());
-            return store;
-        } catch (IOException e) {
-            throw new ConfigException(source
-                    + (e.getCause() instanceof UnrecoverableKeyException
-                            ? " is a key store, and its password is missing or wrong"
-                            : " is neither PEM nor PKCS#12"));
+            if (isDer()) {
+                if (Der.read(bytes).part(0).tag() == Der.SEQUENCE
+                        && Der.read(bytes).parts().size() != 2) {
+                    throw new ConfigException(source + " has no private key: name the key's file as well");
+                }
+                return PrivateKeys.decrypted(bytes, password);
+            }
+            Pem.Block block = Pem.blocks(text()).stream()
+                    .filter(each -> each.label().endsWith("PRIVATE KEY"))
+                    .findFirst()
+                    .orElseThrow(() -> lacks("private key"));
+            if (block.label().startsWith("OPENSSH")) {
+                throw new ConfigException(
+                        source + " is in OpenSSH's format; convert it by: ssh-keygen -p -m PKCS8 -f " + source);
+            }
+            return PrivateKeys.decrypted(block, password);
+        } catch (UnrecoverableKeyException _) {
+            throw new ConfigException("the key in " + source + " is encrypted, and its password is missing or wrong;"
+                    + " give the password, or decrypt the key by: openssl pkcs8 -topk8 -nocrypt -in " + source
+                    + " -out plain.key");
+        } catch (NoSuchAlgorithmException e) {
+            throw new ConfigException(source + " cannot be read: " + e.getMessage()
+                    + "; convert it by: openssl pkcs8 -topk8 -v2 aes-256-cbc -in " + source + " -out new.key");
         }
     }
 
-    private boolean isPem() {
-        return text().contains("-----BEGIN ");
+    private List<byte[]> contents(String... labels) {
+        return Pem.blocks(text()).stream()
+                .filter(block -> Arrays.stream(labels).anyMatch(block.label()::endsWith))
+                .map(Pem.Block::content)
+                .toList();
+    }
+
+    /** Says what the file has instead. */
+    private ConfigException lacks(String wanted) {
+        String labels = Pem.blocks(text()).stream()
+                .map(Pem.Block::label)
+                .distinct()
+                .limit(4)
+                .collect(Collectors.joining(", "));
+        String instead;
+        if (labels.contains("REQUEST")) {
+            instead = "it has a request for a certificate, which an authority must sign first";
+        } else if (!labels.isEmpty()) {
+            instead = "it has only " + labels;
+        } else if (text().isBlank()) {
+            instead = "it is empty";
+        } else if (text().contains("B\0E\0G\0I\0N")) {
+            instead = "it is UTF-16; convert it by: iconv -f UTF-16 -t UTF-8 " + source + " > new.pem";
+        } else if (text().strip().startsWith("LS0tLS1CRUdJTi")) {
+            instead =
+                    "it is Base64 of PEM, as in a Kubernetes secret; convert it by: base64 -d " + source + " > new.pem";
+        } else {
+            instead = "it is neither PEM nor PKCS#12 nor DER";
+        }
+        return new ConfigException(source + " has no " + wanted + ": " + instead);
+    }
+
+    private boolean isDer() {
+        return bytes.length > 0 && bytes[0] == Der.SEQUENCE && !text().contains(Pem.BEGIN);
     }
 
     private String text() {
