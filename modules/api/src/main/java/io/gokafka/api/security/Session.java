@@ -20,6 +20,11 @@ public interface Session {
         return false;
     }
 
+    /** Whether the client has logged in by a certificate, and not by a password or a token. */
+    default boolean isByCertificate() {
+        return false;
+    }
+
     /** How long it lasts from now, if it ends at a known time. */
     default Optional<Duration> lifetime() {
         return Optional.empty();
@@ -33,7 +38,10 @@ public interface Session {
         return false;
     }
 
-    /** Why it has ended, if it has: the user was deleted, the password was changed, or the token has expired. */
+    /**
+     * Why the session has ended, if it has: the user was deleted, the password was changed, the token has expired, or the certificate is no
+     * longer valid.
+     */
     default Optional<String> ended() {
         return Optional.empty();
     }

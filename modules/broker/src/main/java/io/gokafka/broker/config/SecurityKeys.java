@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** TLS, logins, rights and the audit log. No setting holds a secret: clients may read settings, and flags stand in the process list. */
 public final class SecurityKeys {
@@ -27,31 +28,66 @@ public final class SecurityKeys {
 
     public static final ConfigKey<Optional<Path>> CERTIFICATE = file(
             "tls-certificate-file",
-            "The broker's certificate with its chain, as PEM or PKCS#12. The TLS files are read again when they change.");
+            "The broker's certificate with its chain, as PEM, DER, PKCS#12 or JKS. The TLS files are read again when they change.");
 
     public static final ConfigKey<Optional<Path>> KEY =
-            file("tls-key-file", "Its private key as PEM, unless tls-certificate-file has it.");
+            file("tls-key-file", "The private key of that certificate, unless tls-certificate-file has it.");
 
     public static final ConfigKey<Optional<Path>> AUTHORITIES = file(
-            "tls-ca-file", "The authorities that sign the certificates of brokers and clients, as PEM or PKCS#12.");
+            "tls-ca-file",
+            "The authorities that sign the certificates of brokers. They may sign those of clients, too.");
+
+    public static final ConfigKey<Optional<Path>> CLIENTS_CERTIFICATE = file(
+            "tls-clients-certificate-file",
+            "The certificate that the Kafka, gRPC and HTTP ports show to clients, with its chain, as one of a public authority."
+                    + " Unset, they show tls-certificate-file.");
+
+    public static final ConfigKey<Optional<Path>> CLIENTS_KEY = file(
+            "tls-clients-key-file", "The private key of that certificate, unless tls-clients-certificate-file has it.");
+
+    public static final ConfigKey<Optional<Path>> CLIENTS_AUTHORITIES = file(
+            "tls-clients-ca-file", "More authorities for the certificates of clients. These cannot sign for a broker.");
+
+    public static final ConfigKey<List<Path>> REVOCATIONS = new ConfigKey<>(
+            "tls-crl-file",
+            "",
+            "paths, comma separated",
+            "Certificate revocation lists, as PEM or DER. A file revoked.pem beside tls-ca-file always counts;"
+                    + " 'gokafka secure revoke' writes it.",
+            text -> parts(text).map(Path::of).toList());
 
     public static final ConfigKey<Optional<Path>> PASSWORD =
-            file("tls-password-file", "Has the password of PKCS#12 files, or of an encrypted key.");
+            file("tls-password-file", "Has the password of key stores and of encrypted keys.");
 
     public static final ConfigKey<Optional<Pattern>> BROKER_SUBJECTS = new ConfigKey<>(
             "tls-broker-subjects",
             "",
             "a regular expression",
             "The subjects of brokers' certificates, as CN=node[0-9]+,O=Example. Such a certificate has all rights."
-                    + " Unset, it is the subject of this broker's own.",
-            text -> text.isEmpty() ? Optional.empty() : Optional.of(Pattern.compile(text)));
+                    + " Without this and tls-broker-names, a broker's certificate must have the subject of this broker's.",
+            SecurityKeys::pattern);
+
+    public static final ConfigKey<Optional<Pattern>> BROKER_NAMES = new ConfigKey<>(
+            "tls-broker-names",
+            "",
+            "a regular expression",
+            "A DNS name or URI of brokers' certificates, as spiffe://example.org/kafka. A certificate with such an"
+                    + " alternative name has all rights.",
+            SecurityKeys::pattern);
+
+    public static final ConfigKey<List<NameSource>> NAME_SOURCES = new ConfigKey<>(
+            "tls-name-sources",
+            "subject",
+            "subject, uri, dns, email, comma separated",
+            "The names in a client's certificate that tls-name-rules are tried on, in this order.",
+            SecurityKeys::nameSources);
 
     public static final ConfigKey<UnaryOperator<String>> NAME_RULES = new ConfigKey<>(
             "tls-name-rules",
             "DEFAULT",
             "RULE:pattern/replacement/[LU] or DEFAULT, comma separated",
-            "Makes a user's name from the subject of a client's certificate, as Apache Kafka's ssl.principal.mapping.rules."
-                    + " DEFAULT takes the whole subject.",
+            "Makes a user's name from a name in a client's certificate, as Apache Kafka's ssl.principal.mapping.rules."
+                    + " DEFAULT takes the whole name.",
             NameRules::parse);
 
     public static final ConfigKey<List<String>> MECHANISMS = new ConfigKey<>(
@@ -77,8 +113,16 @@ public final class SecurityKeys {
             "",
             "The https address or the file of the public keys that sign tokens. It switches logins by token on.");
 
-    public static final ConfigKey<String> ISSUER =
-            ConfigKey.text("oauth-issuer", "", "The iss that a token must have. Needed with oauth-jwks.");
+    public static final ConfigKey<Optional<Path>> PROVIDER_AUTHORITIES = file(
+            "oauth-ca-file",
+            "The only authorities that are trusted for the https address of oauth-jwks."
+                    + " Unset, the public authorities and those of tls-ca-file are trusted.");
+
+    public static final ConfigKey<String> ISSUER = ConfigKey.text(
+            "oauth-issuer",
+            "",
+            "The iss that a token must have; several are comma separated. For SPIFFE it is the trust domain,"
+                    + " as spiffe://example.org. Needed with oauth-jwks.");
 
     public static final ConfigKey<List<String>> AUDIENCE =
             ConfigKey.list("oauth-audience", "", "A token's aud must have one of these. Needed with oauth-jwks.");
@@ -109,13 +153,20 @@ public final class SecurityKeys {
                 CERTIFICATE,
                 KEY,
                 AUTHORITIES,
+                CLIENTS_CERTIFICATE,
+                CLIENTS_KEY,
+                CLIENTS_AUTHORITIES,
+                REVOCATIONS,
                 PASSWORD,
                 BROKER_SUBJECTS,
+                BROKER_NAMES,
+                NAME_SOURCES,
                 NAME_RULES,
                 MECHANISMS,
                 INITIAL_USERS,
                 SUPER_USERS,
                 JWKS,
+                PROVIDER_AUTHORITIES,
                 ISSUER,
                 AUDIENCE,
                 USER_CLAIM,
@@ -131,6 +182,22 @@ public final class SecurityKeys {
                 "a path",
                 description,
                 text -> text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text)));
+    }
+
+    private static Optional<Pattern> pattern(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(Pattern.compile(text));
+    }
+
+    private static Stream<String> parts(String text) {
+        return Arrays.stream(text.split(",")).map(String::strip).filter(part -> !part.isEmpty());
+    }
+
+    private static List<NameSource> nameSources(String text) {
+        List<String> named = parts(text.toUpperCase(Locale.ROOT)).toList();
+        if (named.isEmpty() || !named.stream().allMatch(name -> name.matches("SUBJECT|URI|DNS|EMAIL"))) {
+            throw new IllegalArgumentException("the sources are subject, uri, dns and email");
+        }
+        return named.stream().map(NameSource::valueOf).toList();
     }
 
     private static List<String> mechanisms(String text) {

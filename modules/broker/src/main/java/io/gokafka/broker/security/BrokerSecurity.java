@@ -24,8 +24,8 @@ import io.gokafka.broker.security.login.Users;
 import io.gokafka.broker.security.quota.AddressCounts;
 import io.gokafka.broker.security.quota.ClientQuotas;
 import io.gokafka.broker.security.tls.Certificates;
+import io.gokafka.broker.security.tls.PeerCertificate;
 import io.gokafka.broker.thread.Worker;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLSession;
 
 /**
  * A broker's security, put together from its settings. It is made before the listeners, and learns of the metadata later.
@@ -69,8 +70,7 @@ public final class BrokerSecurity implements AutoCloseable {
         boolean isOn = mode != SecurityMode.OFF;
         self = config.id();
         autoCreate = config.topics().autoCreate();
-        boolean hasTls = mode.connectsByTls()
-                || (isOn && settings.get(SecurityKeys.CERTIFICATE).isPresent());
+        boolean hasTls = mode.connectsByTls() || (isOn && namesCertificate(settings));
         certificates = hasTls ? Optional.of(new Certificates(settings, clock)) : Optional.empty();
         users = new Users(
                 settings.get(SecurityKeys.INITIAL_USERS).map(Users::read).orElse(Map.of()), () -> image.get());
@@ -92,7 +92,7 @@ public final class BrokerSecurity implements AutoCloseable {
                 mode,
                 certificates.map(Certificates::tls),
                 isOn
-                        ? Optional.of(new BrokerLogins(settings, users, this::isOfBroker, isOpen, audit, clock))
+                        ? Optional.of(new BrokerLogins(settings, users, this::peerOf, isOpen, audit, clock))
                         : Optional.empty(),
                 isOn ? authorizer : Rights.ALL,
                 quotas,
@@ -106,12 +106,16 @@ public final class BrokerSecurity implements AutoCloseable {
 
     /** An operator who names a certificate believes the broker to be secured. */
     private static SecurityMode mode(Settings settings) {
-        if (!settings.isSet(SecurityKeys.MODE)
-                && settings.get(SecurityKeys.CERTIFICATE).isPresent()) {
+        if (!settings.isSet(SecurityKeys.MODE) && namesCertificate(settings)) {
             throw new ConfigException(
                     "setting 'tls-certificate-file' has no effect without 'security': set it to required, or to allowed in a running cluster");
         }
         return settings.get(SecurityKeys.MODE);
+    }
+
+    private static boolean namesCertificate(Settings settings) {
+        return settings.get(SecurityKeys.CERTIFICATE).isPresent()
+                || settings.get(SecurityKeys.CLIENTS_CERTIFICATE).isPresent();
     }
 
     /** Takes users, rules and quotas from there. */
@@ -166,8 +170,8 @@ public final class BrokerSecurity implements AutoCloseable {
         return audit.refusals();
     }
 
-    private boolean isOfBroker(X509Certificate certificate) {
-        return certificates.filter(files -> files.isOfBroker(certificate)).isPresent();
+    private Optional<PeerCertificate> peerOf(SSLSession handshake) {
+        return certificates.flatMap(files -> files.peer(handshake));
     }
 
     private boolean isPeer(RequestContext context) {

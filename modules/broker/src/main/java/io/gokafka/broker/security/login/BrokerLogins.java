@@ -11,22 +11,19 @@ import io.gokafka.api.security.SaslExchange;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.security.Session;
 import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.security.access.Hosts;
 import io.gokafka.broker.security.audit.Audit;
 import io.gokafka.broker.security.audit.AuditEvent;
+import io.gokafka.broker.security.tls.PeerCertificate;
 import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.net.ssl.SSLPeerUnverifiedException;
+import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 
 /** The broker's {@link Logins}: reads what a client has sent, and hands it to the check for its kind. */
@@ -34,36 +31,31 @@ public final class BrokerLogins implements Logins {
     private static final String PLAIN = "PLAIN";
     private static final String OAUTH = "OAUTHBEARER";
 
-    /** RFC 7628, section 3.1. */
-    private static final Pattern BEARER =
-            Pattern.compile("[ny],(?:a=[^,]*)?,(?:\\x01.*?)?\\x01auth=(?i:Bearer) +([^\\x01]+)\\x01.*", Pattern.DOTALL);
-
-    private record OfCertificate(String user, boolean isBroker) implements Session {}
-
     private final SecureRandom random = new SecureRandom();
     private final Slowdown slowdown = new Slowdown(System::nanoTime);
     private final Users users;
     private final Optional<Tokens> tokens;
     private final List<String> mechanisms;
-    private final UnaryOperator<String> names;
-    private final Predicate<X509Certificate> isOfBroker;
+    private final CertificateLogins certificates;
+    private final Function<SSLSession, Optional<PeerCertificate>> peers;
     private final BooleanSupplier isOpen;
     private final Audit audit;
 
     /**
      * Makes them; throws {@link ConfigException} when the settings cannot be used.
      *
+     * @param peers gives the certificate that the client of a handshake has shown
      * @param isOpen whether the broker has the current metadata, and so knows the users
      */
     public BrokerLogins(
             Settings settings,
             Users users,
-            Predicate<X509Certificate> isOfBroker,
+            Function<SSLSession, Optional<PeerCertificate>> peers,
             BooleanSupplier isOpen,
             Audit audit,
             InstantSource clock) {
         this.users = users;
-        this.isOfBroker = isOfBroker;
+        this.peers = peers;
         this.isOpen = isOpen;
         this.audit = audit;
         boolean hasTokens = !settings.get(SecurityKeys.JWKS).isEmpty();
@@ -71,7 +63,7 @@ public final class BrokerLogins implements Logins {
         mechanisms = settings.get(SecurityKeys.MECHANISMS).stream()
                 .filter(name -> hasTokens || !name.equals(OAUTH))
                 .toList();
-        names = settings.get(SecurityKeys.NAME_RULES);
+        certificates = new CertificateLogins(settings);
     }
 
     @Override
@@ -107,12 +99,16 @@ public final class BrokerLogins implements Logins {
         return password(parts[1], parts[2], attempt);
     }
 
-    private Session bearer(String message, Attempt attempt) {
-        Matcher parts = BEARER.matcher(message);
-        if (!parts.matches()) {
-            throw attempt.malformed();
-        }
-        return token(parts.group(1), attempt);
+    private Session bearer(String text, Attempt attempt) {
+        BearerMessage message = BearerMessage.parse(text).orElseThrow(attempt::malformed);
+        return attempt.byProof(() -> {
+            Session session = token(message.token());
+            if (!message.actAs().isEmpty() && !message.actAs().equals(session.user())) {
+                throw new Refusal("the authzid '" + Printable.text(message.actAs())
+                        + "' is not the token's user; leave the authzid out");
+            }
+            return session;
+        });
     }
 
     @Override
@@ -120,7 +116,7 @@ public final class BrokerLogins implements Logins {
         checkOpen();
         String[] words = authorization.strip().split(" +", 2);
         if (words.length == 2 && words[0].equalsIgnoreCase("Bearer")) {
-            return token(words[1], new Attempt("Bearer", remote, slowdown, audit));
+            return new Attempt("Bearer", remote, slowdown, audit).byProof(() -> token(words[1]));
         }
         Attempt attempt = new Attempt("Basic", remote, slowdown, audit);
         String pair = words.length == 2 && words[0].equalsIgnoreCase("Basic") ? decoded(words[1]) : "";
@@ -143,33 +139,16 @@ public final class BrokerLogins implements Logins {
         return attempt.byPassword(user, () -> users.login(user, password, Hosts.of(attempt.remote())));
     }
 
-    private Session token(String token, Attempt attempt) {
-        return attempt.byProof(
-                () -> tokens.orElseThrow(() -> new Refusal("this broker takes no tokens: it has no oauth-jwks"))
-                        .check(token));
+    private Session token(String token) {
+        return tokens.orElseThrow(() -> new Refusal("this broker takes no tokens: it has no oauth-jwks"))
+                .check(token);
     }
 
     @Override
     public Optional<Session> byCertificate(SSLSession tls, String remote) {
-        X509Certificate certificate;
-        try {
-            certificate = (X509Certificate) tls.getPeerCertificates()[0];
-        } catch (SSLPeerUnverifiedException _) {
-            return Optional.empty();
-        }
-        return Optional.of(new Attempt("certificate", remote, slowdown, audit).byProof(() -> session(certificate)));
-    }
-
-    private Session session(X509Certificate certificate) {
-        String subject = certificate.getSubjectX500Principal().getName();
-        if (isOfBroker.test(certificate)) {
-            return new OfCertificate(subject, true);
-        }
-        String name = names.apply(subject);
-        if (name.isEmpty()) {
-            throw new Refusal("tls-name-rules make no name of the subject '" + subject + "'");
-        }
-        return new OfCertificate(name, false);
+        return peers.apply(tls)
+                .map(peer ->
+                        new Attempt("certificate", remote, slowdown, audit).byProof(() -> certificates.session(peer)));
     }
 
     @Override

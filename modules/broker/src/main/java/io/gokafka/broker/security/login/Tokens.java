@@ -1,40 +1,35 @@
 package io.gokafka.broker.security.login;
 
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JOSEObjectType;
-import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.KeySourceException;
-import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSelector;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
-import com.nimbusds.jose.proc.BadJOSEException;
-import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
-import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
-import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import com.nimbusds.jwt.SignedJWT;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Session;
+import io.gokafka.api.tls.CryptoThreads;
 import io.gokafka.broker.config.SecurityKeys;
-import java.io.IOException;
+import io.gokafka.broker.group.text.Printable;
 import java.lang.System.Logger.Level;
-import java.net.InetAddress;
-import java.net.URI;
-import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashSet;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,12 +37,19 @@ import org.jspecify.annotations.Nullable;
  * while their source is down. Safe for use by several threads; may wait for the source.
  */
 final class Tokens {
-    private static final System.Logger LOG = System.getLogger(Tokens.class.getName());
-    private static final int TIMEOUT_MILLIS = 3000;
-    private static final int MAX_KEYS_BYTES = 1 << 20;
-    private static final String INVALID = "the token is not valid";
+    /** The longest token, in characters. Each port has room for it. */
+    static final int MAX_LENGTH = 64 << 10;
 
-    private final DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
+    private static final System.Logger LOG = System.getLogger(Tokens.class.getName());
+    private static final String INVALID = "the token is not valid: ";
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+    /** RFC 7519, RFC 9068 and SPIFFE's JWT-SVID. Other types, as {@code logout+jwt}, are not meant for a login (RFC 8725, section 3.11). */
+    private static final Set<String> TYPES = Set.of("jwt", "at+jwt", "jose");
+
+    private final JWKSource<SecurityContext> keys;
+    private final List<String> issuers;
+    private final List<String> audience;
     private final String userClaim;
     private final InstantSource clock;
     private volatile boolean sourceIsDown;
@@ -56,61 +58,75 @@ final class Tokens {
     Tokens(Settings settings, InstantSource clock) {
         this.clock = clock;
         userClaim = settings.get(SecurityKeys.USER_CLAIM);
+        audience = settings.get(SecurityKeys.AUDIENCE);
         String issuer = settings.get(SecurityKeys.ISSUER);
-        List<String> audience = settings.get(SecurityKeys.AUDIENCE);
         if (issuer.isEmpty() || audience.isEmpty()) {
             throw new ConfigException(
                     "setting 'oauth-jwks' needs 'oauth-issuer' and 'oauth-audience': without them, tokens for any other service would be taken");
         }
-        Set<JWSAlgorithm> algorithms = new HashSet<>(JWSAlgorithm.Family.RSA);
-        algorithms.addAll(JWSAlgorithm.Family.EC);
-        processor.setJWSKeySelector(
-                new JWSVerificationKeySelector<>(algorithms, keys(settings.get(SecurityKeys.JWKS))));
-        processor.setJWSTypeVerifier(
-                new DefaultJOSEObjectTypeVerifier<>(JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null));
-        processor.setJWTClaimsSetVerifier(new DefaultJWTClaimsVerifier<>(
-                new HashSet<>(audience),
-                new JWTClaimsSet.Builder().issuer(issuer).build(),
-                new HashSet<>(List.of("exp", userClaim)),
-                null));
-    }
-
-    private static JWKSource<SecurityContext> keys(String place) {
-        try {
-            URI address = place.matches("(https?|file):.*")
-                    ? URI.create(place)
-                    : Path.of(place).toUri();
-            if (address.getScheme().equals("file")) {
-                var _ = JWKSet.load(Path.of(address).toFile()); // a wrong file stops the start
-            } else if (address.getScheme().equals("http")
-                    && !InetAddress.getByName(address.getHost()).isLoopbackAddress()) {
-                throw new ConfigException("setting 'oauth-jwks' is " + place
-                        + ": use https, as whoever can change the keys on their way can log in");
-            }
-            return JWKSourceBuilder.create(
-                            address.toURL(),
-                            new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_KEYS_BYTES))
-                    .refreshAheadCache(false)
-                    .rateLimited(Duration.ofSeconds(5).toMillis())
-                    .outageTolerant(Duration.ofHours(1).toMillis())
-                    .build();
-        } catch (IOException | ParseException | IllegalArgumentException e) {
-            throw new ConfigException("setting 'oauth-jwks' is " + place
-                    + ", which is no address or file of a JSON Web Key Set: " + e.getMessage());
-        }
+        // The whole text counts, too: one issuer may have a comma in its name.
+        issuers = Stream.concat(Arrays.stream(issuer.split(",")).map(String::strip), Stream.of(issuer))
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .toList();
+        keys = JWKSourceBuilder.create(new ProviderKeys(settings))
+                .refreshAheadCache(false)
+                .rateLimited(Duration.ofSeconds(5).toMillis())
+                .outageTolerant(Duration.ofHours(1).toMillis())
+                .build();
     }
 
     /**
      * The session of a token.
      *
      * @throws Refusal when it is not valid
-     * @throws RequestException {@code UNAVAILABLE} when the keys cannot be had
+     * @throws RequestException {@code UNAVAILABLE} when the keys cannot be had; {@code OVERLOADED} when too many checks wait
      */
-    Session check(String token) {
+    Session check(String text) {
+        if (text.length() > MAX_LENGTH) {
+            throw invalid("it has " + text.length() + " bytes, and the limit is " + MAX_LENGTH
+                    + " (64 KiB); let the provider leave out claims such as groups");
+        }
+        // A stranger chooses how long parsing and verifying take. The wait for the provider stays on the caller's
+        // thread.
+        SignedJWT token = CryptoThreads.CLIENT_HANDSHAKES.call(() -> parse(text));
+        List<JWK> candidates = keysFor(token.getHeader());
+        return CryptoThreads.CLIENT_HANDSHAKES.call(() -> session(verified(token, candidates)));
+    }
+
+    private static SignedJWT parse(String text) {
+        SignedJWT token;
         try {
-            JWTClaimsSet claims = processor.process(token, null);
+            token = SignedJWT.parse(text);
+        } catch (ParseException | RuntimeException _) { // the library's message may quote the token
+            throw invalid("it is no signed JWT; an opaque, encrypted or unsigned token cannot be checked."
+                    + " Ask the provider for an access token with this cluster's audience");
+        }
+        JWSHeader header = token.getHeader();
+        if (!TokenSignatures.isAllowed(header.getAlgorithm())) {
+            throw invalid("its alg is " + quoted(header.getAlgorithm()) + "; allowed are RSA, ECDSA and EdDSA");
+        }
+        if (header.getType() != null
+                && !TYPES.contains(
+                        header.getType().getType().toLowerCase(Locale.ROOT).replaceFirst("^application/", ""))) {
+            throw invalid("its typ is " + quoted(header.getType()) + "; allowed are JWT, at+jwt and JOSE."
+                    + " With Okta, take the token from a custom authorization server");
+        }
+        if (header.getCriticalParams() != null && !header.getCriticalParams().isEmpty()) {
+            throw invalid("its header has critical extensions (crit), and the broker knows none");
+        }
+        return token;
+    }
+
+    private List<JWK> keysFor(JWSHeader header) {
+        try {
+            List<JWK> found = keys.get(new JWKSelector(TokenSignatures.keysFor(header)), null);
             sourceIsDown = false;
-            return session(claims.getStringClaim(userClaim), claims);
+            if (found.isEmpty()) {
+                throw invalid("oauth-jwks has no key for its kid " + quoted(header.getKeyID()) + " and its alg "
+                        + header.getAlgorithm() + "; is the token from another provider or realm?");
+            }
+            return found;
         } catch (KeySourceException e) {
             if (!sourceIsDown && !(e instanceof RateLimitReachedException)) {
                 sourceIsDown = true;
@@ -118,22 +134,64 @@ final class Tokens {
             }
             throw new RequestException(
                     ErrorCode.UNAVAILABLE, "the key of the token cannot be looked up now; try again");
-        } catch (ParseException e) {
-            throw new Refusal(INVALID, "the token is malformed");
-        } catch (BadJOSEException | JOSEException e) {
-            throw new Refusal(INVALID, String.valueOf(e.getMessage()));
         }
     }
 
-    private Session session(@Nullable String user, JWTClaimsSet claims) {
-        if (user == null || user.isEmpty() || claims.getExpirationTime() == null) {
-            throw new Refusal(INVALID, "the token has no " + userClaim + " or no exp");
+    private static JWTClaimsSet verified(SignedJWT token, List<JWK> candidates) {
+        if (candidates.stream().noneMatch(key -> TokenSignatures.isSignedBy(token, key))) {
+            throw invalid(
+                    token.getHeader().getCustomParam("nonce") == null
+                            ? "its signature is wrong"
+                            : "its header has a nonce, as Entra's tokens for Microsoft Graph have; ask for a scope of this cluster's application");
+        }
+        try {
+            return token.getJWTClaimsSet();
+        } catch (ParseException e) {
+            throw invalid("its claims are malformed: " + Printable.text(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private Session session(JWTClaimsSet claims) {
+        if (!isOfIssuer(claims)) {
+            throw invalid("its iss is " + quoted(claims.getIssuer()) + ", which is not the broker's oauth-issuer");
+        }
+        if (Collections.disjoint(claims.getAudience(), audience)) {
+            throw invalid("its aud is " + quoted(claims.getAudience())
+                    + ", which has none of the broker's oauth-audience; let the provider add that audience");
+        }
+        if (!(claims.getClaim(userClaim) instanceof String user) || user.isEmpty()) {
+            throw invalid("it has no text in the claim " + quoted(userClaim) + "; oauth-user-claim can name another of "
+                    + quoted(claims.getClaims().keySet()));
+        }
+        if (claims.getExpirationTime() == null) {
+            throw invalid("it has no exp, and would never expire");
+        }
+        if (claims.getNotBeforeTime() != null
+                && claims.getNotBeforeTime().toInstant().isAfter(clock.instant().plus(CLOCK_SKEW))) {
+            throw invalid("its nbf is " + claims.getNotBeforeTime().toInstant() + ", in the future; check the clocks");
         }
         Session session = new Expiring(user, claims.getExpirationTime().toInstant(), clock);
         session.ended().ifPresent(why -> {
             throw new Refusal(why);
         });
         return session;
+    }
+
+    /** A JWT-SVID of SPIFFE needs no {@code iss}. Its {@code sub} begins with the trust domain. */
+    private boolean isOfIssuer(JWTClaimsSet claims) {
+        String subject = String.valueOf(claims.getSubject());
+        return claims.getIssuer() == null
+                ? issuers.stream().anyMatch(each -> each.startsWith("spiffe://") && subject.startsWith(each + "/"))
+                : issuers.contains(claims.getIssuer());
+    }
+
+    /** The client may know the reason: the reason quotes only the client's own token. */
+    private static Refusal invalid(String reason) {
+        return new Refusal(INVALID + reason);
+    }
+
+    private static String quoted(@Nullable Object value) {
+        return value == null ? "missing" : "'" + Printable.text(value.toString()) + "'";
     }
 
     private record Expiring(String user, Instant expiry, InstantSource clock) implements Session {

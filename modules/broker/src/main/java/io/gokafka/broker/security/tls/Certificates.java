@@ -3,24 +3,33 @@ package io.gokafka.broker.security.tls;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.security.Tls;
-import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.api.tls.KeyFile;
 import io.gokafka.broker.config.SecurityKeys;
 import java.lang.System.Logger.Level;
-import java.security.KeyStore;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.X509TrustManager;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManager;
 
 /**
- * The broker's TLS contexts, made from its files and made again when those change. Connections that exist are not touched.
+ * The broker's TLS contexts, made from its files and made again when those change. Each group of files is taken on its own, so a broken
+ * certificate does not hold up a revocation. An open connection stays while its peer's certificate is valid.
  *
  * <p>Threading: one thread calls {@link #reload}; the rest is safe for use by several threads.
  */
@@ -28,22 +37,61 @@ public final class Certificates {
     private static final System.Logger LOG = System.getLogger(Certificates.class.getName());
     private static final Duration WARNING = Duration.ofDays(14);
 
-    private record Loaded(TlsFiles files, SSLContext clients, SSLContext brokers, BrokerTrust trust, Instant expiry) {}
+    /** A file of authorities, which may have revocation lists as well. */
+    private record Authorities(List<X509Certificate> certificates, List<X509CRL> lists) {
+        static final Authorities NONE = new Authorities(List.of(), List.of());
+
+        static Authorities of(KeyFile file) {
+            return new Authorities(file.certificates(), file.hasRevocationList() ? file.revocationLists() : List.of());
+        }
+    }
+
+    private record OfBrokers(OwnCertificate own, Authorities authorities) {}
+
+    /** What handshakes use. New contexts know no earlier TLS session. */
+    private record InUse(
+            OwnCertificate own,
+            Optional<OwnCertificate> forClients,
+            Trust trust,
+            SSLContext clients,
+            SSLContext brokers,
+            long sinceMillis) {
+        Stream<OwnCertificate> shown() {
+            return Stream.concat(Stream.of(own), forClients.stream());
+        }
+    }
 
     private final Settings settings;
     private final InstantSource clock;
+    private final WatchedFiles<List<X509CRL>> revocations;
+    private final WatchedFiles<Authorities> ofClients;
+    private final WatchedFiles<OfBrokers> ofBrokers;
+    private final WatchedFiles<Optional<OwnCertificate>> forClients;
+    private final AtomicReference<InUse> inUse;
+    private final PeerCertificate.Source source = new Source();
     private final Tls tls;
-    private volatile Loaded loaded;
-    private String problem = "";
-    private boolean problemIsLogged;
     private Instant nextWarning = Instant.MIN;
 
     /** Reads the files; throws {@link ConfigException} when they cannot be used. */
     public Certificates(Settings settings, InstantSource clock) {
         this.settings = settings;
         this.clock = clock;
-        loaded = load(TlsFiles.read(settings));
-        tls = new Tls(new CurrentContext(() -> loaded.clients()), new CurrentContext(() -> loaded.brokers()));
+        TlsFiles files = new TlsFiles(settings);
+        revocations = new WatchedFiles<>(
+                files::revocations,
+                all -> all.stream()
+                        .flatMap(file -> file.revocationLists().stream())
+                        .toList());
+        ofClients = new WatchedFiles<>(
+                () -> files.read(SecurityKeys.CLIENTS_AUTHORITIES).stream().toList(),
+                all -> all.isEmpty() ? Authorities.NONE : Authorities.of(all.getFirst()));
+        ofBrokers = new WatchedFiles<>(files::ofBrokers, this::loadOfBrokers);
+        forClients = new WatchedFiles<>(files::forClients, this::loadForClients);
+        inUse = new AtomicReference<>(fromFiles());
+        tls = new Tls(
+                new CurrentContext(() -> current().clients(), engine -> checked(engine, CheckedEngine.Use.CLIENTS)),
+                new CurrentContext(() -> current().brokers(), engine -> checked(engine, useBetweenBrokers())));
+        warnOfAuthorities();
     }
 
     /** The contexts. */
@@ -51,90 +99,177 @@ public final class Certificates {
         return tls;
     }
 
-    /** Whether a certificate that a handshake has verified is a broker's. */
-    public boolean isOfBroker(X509Certificate certificate) {
-        return loaded.trust().isOfBroker(certificate);
-    }
-
-    /** When the broker's certificate, or one of its chain, expires. */
-    public Instant expiry() {
-        return loaded.expiry();
-    }
-
-    /** Takes over files that have changed. Broken ones leave the old contexts in place. */
-    public void reload() {
+    /** The certificate that the peer of a finished handshake has shown; empty when the peer has shown none. */
+    public Optional<PeerCertificate> peer(SSLSession session) {
         try {
-            TlsFiles files = TlsFiles.read(settings);
-            if (!files.equals(loaded.files())) {
-                loaded = load(files);
-                LOG.log(Level.INFO, "new TLS files are in use; the certificate expires at {0}", expiry());
-            }
-            problem = "";
-        } catch (ConfigException e) {
-            tell(String.valueOf(e.getMessage()));
-        }
-        warnOfExpiry();
-    }
-
-    /** Only what is seen twice: files may be caught while they are being replaced. */
-    private void tell(String now) {
-        if (!now.equals(problem)) {
-            problem = now;
-            problemIsLogged = false;
-        } else if (!problemIsLogged) {
-            problemIsLogged = true;
-            LOG.log(Level.ERROR, "the TLS files cannot be used, so the earlier ones stay in use: {0}", now);
+            return Optional.of(new PeerCertificate(
+                    Arrays.stream(session.getPeerCertificates())
+                            .map(X509Certificate.class::cast)
+                            .toList(),
+                    source,
+                    clock));
+        } catch (SSLPeerUnverifiedException _) {
+            return Optional.empty();
         }
     }
 
-    private void warnOfExpiry() {
-        Instant now = clock.instant();
-        if (now.plus(WARNING).isAfter(expiry()) && now.isAfter(nextWarning)) {
-            nextWarning = now.plus(Duration.ofDays(1));
-            LOG.log(
-                    Level.WARNING,
-                    "the certificate in {0} expires at {1}: replace it, as by ''gokafka secure renew''",
-                    loaded.files().certificate(),
-                    expiry());
-        }
-    }
-
-    private Loaded load(TlsFiles files) {
-        KeyStore.PrivateKeyEntry own = files.certificate().identity(files.key());
-        X509Certificate[] chain = Arrays.stream(own.getCertificateChain())
-                .map(X509Certificate.class::cast)
-                .toArray(X509Certificate[]::new);
-        Instant expiry = Arrays.stream(chain)
-                .map(each -> each.getNotAfter().toInstant())
+    /** When the first of the broker's certificates, or of their chains, expires. */
+    public Instant expiry() {
+        return current()
+                .shown()
+                .map(OwnCertificate::expiry)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-        if (expiry.isBefore(clock.instant())) {
-            throw new ConfigException("the certificate in " + files.certificate() + " has expired at " + expiry
-                    + ": replace it, as by 'gokafka secure renew'");
-        }
-        X509TrustManager authorities = TlsContexts.trust(files.authorities().certificates());
-        BrokerTrust trust = new BrokerTrust(
-                authorities,
-                settings.get(SecurityKeys.BROKER_SUBJECTS)
-                        .orElseGet(() -> Pattern.compile(BrokerTrust.subject(chain[0]), Pattern.LITERAL)));
-        checkOwn(chain, trust, files);
-        return new Loaded(
-                files,
-                TlsContexts.of(Optional.of(own), authorities),
-                TlsContexts.of(Optional.of(own), trust),
-                trust,
-                expiry);
     }
 
-    /** The other brokers would refuse it, perhaps weeks later, when a connection is made anew. */
-    private static void checkOwn(X509Certificate[] chain, BrokerTrust trust, TlsFiles files) {
+    /** Takes over files that have changed. Broken files leave the earlier ones in use. */
+    public void reload() {
+        List<Boolean> changes =
+                List.of(revocations.reload(), ofClients.reload(), ofBrokers.reload(), forClients.reload());
+        if (changes.contains(true)) {
+            inUse.set(fromFiles());
+            LOG.log(Level.INFO, "new TLS files are in use; the certificate expires at {0}", expiry());
+            refusalOf(current().own(), current().trust()).ifPresent(why -> LOG.log(Level.ERROR, "{0}", why));
+            warnOfAuthorities();
+            nextWarning = Instant.MIN;
+        }
+        warnOfDates();
+    }
+
+    private InUse current() {
+        return Objects.requireNonNull(inUse.get());
+    }
+
+    private SSLEngine checked(SSLEngine engine, CheckedEngine.Use use) {
+        return new CheckedEngine(engine, use, this::peer);
+    }
+
+    /** The advertised hosts may stand only in the certificate for clients, and a SPIFFE certificate has no host at all. */
+    private CheckedEngine.Use useBetweenBrokers() {
+        InUse now = current();
+        X509Certificate own = now.own().certificate();
+        boolean hasOnlyUris = CertificateNames.hosts(own).isEmpty()
+                && !CertificateNames.urisAndHosts(own).isEmpty();
+        return now.forClients().isPresent() || hasOnlyUris
+                ? CheckedEngine.Use.BROKERS_AT_ANY_HOST
+                : CheckedEngine.Use.BROKERS;
+    }
+
+    private OfBrokers loadOfBrokers(List<KeyFile> files) {
+        OfBrokers loaded = new OfBrokers(
+                OwnCertificate.of(
+                        files.get(0), files.get(1), "replace it, as by 'gokafka secure renew'", clock.instant()),
+                Authorities.of(files.get(2)));
+        refusalOf(loaded.own(), trust(loaded)).ifPresent(why -> {
+            throw new ConfigException(why);
+        });
+        return loaded;
+    }
+
+    private Optional<OwnCertificate> loadForClients(List<KeyFile> files) {
+        return files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(OwnCertificate.of(
+                        files.get(0), files.get(1), "get a new one from its authority", clock.instant()));
+    }
+
+    /** The other brokers would refuse such a certificate, perhaps weeks later, when a connection is made anew. */
+    private Optional<String> refusalOf(OwnCertificate own, Trust trust) {
         try {
-            trust.checkClientTrusted(chain, "UNKNOWN");
-            trust.checkServerTrusted(chain, "UNKNOWN");
+            new HandshakeTrust(trust, true, clock)
+                    .checkServerTrusted(own.chain().toArray(X509Certificate[]::new), "UNKNOWN");
+            return Optional.empty();
         } catch (CertificateException e) {
-            throw new ConfigException("brokers would refuse the certificate in " + files.certificate() + ": "
-                    + e.getMessage() + ". It must be signed by an authority in " + files.authorities()
-                    + ", and be for servers and for clients");
+            return Optional.of("brokers would refuse the certificate in " + own.file() + ": " + e.getMessage()
+                    + ". 'gokafka secure renew' makes a new one. A certificate that only clients need to trust,"
+                    + " as one of a public authority, belongs in tls-clients-certificate-file");
+        }
+    }
+
+    private Trust trust(OfBrokers brokers) {
+        return new Trust(
+                BrokerIdentity.of(brokers.own().certificate(), settings),
+                brokers.own().chain(),
+                brokers.authorities().certificates(),
+                ofClients.value().certificates(),
+                new Revocations(Stream.of(
+                                revocations.value(),
+                                brokers.authorities().lists(),
+                                ofClients.value().lists())
+                        .flatMap(List::stream)
+                        .toList()));
+    }
+
+    private InUse fromFiles() {
+        return withNewContexts(ofBrokers.value().own(), forClients.value(), trust(ofBrokers.value()));
+    }
+
+    private InUse withNewContexts(OwnCertificate own, Optional<OwnCertificate> shownToClients, Trust trust) {
+        return new InUse(
+                own,
+                shownToClients,
+                trust,
+                context(new CertificateChoice(own, shownToClients), new HandshakeTrust(trust, false, clock)),
+                context(new CertificateChoice(own, Optional.empty()), new HandshakeTrust(trust, true, clock)),
+                clock.millis());
+    }
+
+    private static SSLContext context(KeyManager keys, TrustManager trust) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("the JDK has no TLS", e);
+        }
+    }
+
+    private void warnOfAuthorities() {
+        long roots = current().trust().rootsOfBrokers();
+        if (roots > 1) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0} authorities in tls-ca-file can issue a certificate with all rights of a broker. That is right"
+                            + " while the authority is changed; an authority of clients belongs in tls-clients-ca-file",
+                    roots);
+        }
+    }
+
+    /** At most once a day. */
+    private void warnOfDates() {
+        Instant now = clock.instant();
+        if (now.isBefore(nextWarning)) {
+            return;
+        }
+        nextWarning = now.plus(Duration.ofDays(1));
+        InUse used = current();
+        used.shown()
+                .filter(own -> now.plus(WARNING).isAfter(own.expiry()))
+                .forEach(own -> LOG.log(
+                        Level.WARNING,
+                        "the certificate in {0} expires at {1}: {2}",
+                        own.file(),
+                        own.expiry(),
+                        own.renewal()));
+        used.trust()
+                .revocations()
+                .warnings(used.trust().authorities(), now)
+                .forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
+    }
+
+    private final class Source implements PeerCertificate.Source {
+        @Override
+        public Trust trust() {
+            return current().trust();
+        }
+
+        /** A peer that has a new certificate would else resume its old TLS session, and be refused again and again. */
+        @Override
+        public void expired(long atMillis) {
+            InUse old = current();
+            if (old.sinceMillis() <= atMillis) {
+                inUse.compareAndSet(old, withNewContexts(old.own(), old.forClients(), old.trust()));
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLContextSpi;
@@ -19,15 +20,18 @@ import javax.net.ssl.TrustManager;
  * session which the new files would refuse.
  */
 final class CurrentContext extends SSLContext {
-    CurrentContext(Supplier<SSLContext> current) {
-        super(new Passing(current), current.get().getProvider(), "TLS");
+    /** {@code wrapper} is applied to each new engine. */
+    CurrentContext(Supplier<SSLContext> current, UnaryOperator<SSLEngine> wrapper) {
+        super(new Passing(current, wrapper), current.get().getProvider(), "TLS");
     }
 
     private static final class Passing extends SSLContextSpi {
         private final Supplier<SSLContext> current;
+        private final UnaryOperator<SSLEngine> wrapper;
         private final String[] suites;
 
-        Passing(Supplier<SSLContext> current) {
+        Passing(Supplier<SSLContext> current, UnaryOperator<SSLEngine> wrapper) {
+            this.wrapper = wrapper;
             this.current = current;
             // Authenticated encryption with forward secrecy only. AES-128 first: it is the fastest.
             suites = Arrays.stream(current.get().getDefaultSSLParameters().getCipherSuites())
@@ -38,7 +42,7 @@ final class CurrentContext extends SSLContext {
 
         private SSLEngine configured(SSLEngine engine) {
             engine.setEnabledCipherSuites(suites);
-            return engine;
+            return wrapper.apply(engine);
         }
 
         @Override

@@ -8,29 +8,69 @@ import io.gokafka.broker.config.SecurityKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The content of the TLS files at one moment. Contents are compared, not times: Kubernetes replaces secrets by switching a link. */
-record TlsFiles(KeyFile certificate, KeyFile key, KeyFile authorities) {
-    static TlsFiles read(Settings settings) {
-        String password =
-                settings.get(SecurityKeys.PASSWORD).map(TlsFiles::password).orElse("");
-        KeyFile certificate = KeyFile.read(needed(settings, SecurityKeys.CERTIFICATE), password);
-        return new TlsFiles(
-                certificate,
-                settings.get(SecurityKeys.KEY)
-                        .map(file -> KeyFile.read(file, password))
-                        .orElse(certificate),
-                KeyFile.read(needed(settings, SecurityKeys.AUTHORITIES), password));
+/** Reads the TLS files that the settings name. All methods throw {@link ConfigException} when a file cannot be read. For one thread. */
+public final class TlsFiles {
+    /** What {@code secure revoke} writes. Beside {@code tls-ca-file} it needs no setting, and so no restart. */
+    private static final String REVOKED = "revoked.pem";
+
+    private final Settings settings;
+    private boolean hasSeenRevoked;
+
+    /** Reads nothing yet. */
+    public TlsFiles(Settings settings) {
+        this.settings = settings;
     }
 
-    private static Path needed(Settings settings, ConfigKey<Optional<Path>> key) {
-        return settings.get(key)
+    /** The file of a setting, if the setting is set. */
+    public Optional<KeyFile> read(ConfigKey<Optional<Path>> key) {
+        return settings.get(key).map(file -> KeyFile.read(file, password()));
+    }
+
+    /** The brokers' certificate, its key, and the authorities. */
+    List<KeyFile> ofBrokers() {
+        KeyFile certificate = needed(SecurityKeys.CERTIFICATE);
+        return List.of(certificate, read(SecurityKeys.KEY).orElse(certificate), needed(SecurityKeys.AUTHORITIES));
+    }
+
+    /** The certificate for the ports of clients and its key, or nothing. */
+    List<KeyFile> forClients() {
+        Optional<KeyFile> key = read(SecurityKeys.CLIENTS_KEY);
+        Optional<KeyFile> certificate = read(SecurityKeys.CLIENTS_CERTIFICATE);
+        if (certificate.isEmpty() && key.isPresent()) {
+            throw new ConfigException(
+                    "setting 'tls-clients-key-file' has no effect without 'tls-clients-certificate-file': set both");
+        }
+        return certificate.map(file -> List.of(file, key.orElse(file))).orElse(List.of());
+    }
+
+    /** The files of revocation lists. A file that was in use must stay: else a moment without it would undo the revocations. */
+    List<KeyFile> revocations() {
+        List<Path> named = settings.get(SecurityKeys.REVOCATIONS);
+        Optional<Path> beside = settings.get(SecurityKeys.AUTHORITIES)
+                .map(file -> file.resolveSibling(REVOKED))
+                .filter(file -> hasSeenRevoked || Files.exists(file));
+        hasSeenRevoked = beside.isPresent();
+        return Stream.concat(named.stream(), beside.stream())
+                .distinct()
+                .map(file -> KeyFile.read(file, ""))
+                .toList();
+    }
+
+    private KeyFile needed(ConfigKey<Optional<Path>> key) {
+        return read(key)
                 .orElseThrow(() -> new ConfigException("setting 'security' asks for TLS, but '" + key.name()
                         + "' is not set; 'gokafka secure init --hosts HOST,...' makes the files and a configuration"));
     }
 
-    private static String password(Path file) {
+    private String password() {
+        return settings.get(SecurityKeys.PASSWORD).map(TlsFiles::firstLine).orElse("");
+    }
+
+    private static String firstLine(Path file) {
         try {
             return Files.readString(file).lines().findFirst().orElse("");
         } catch (IOException e) {

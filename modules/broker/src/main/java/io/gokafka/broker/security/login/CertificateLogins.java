@@ -1,0 +1,77 @@
+package io.gokafka.broker.security.login;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.Session;
+import io.gokafka.broker.config.NameSource;
+import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.security.tls.CertificateNames;
+import io.gokafka.broker.security.tls.PeerCertificate;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Makes the session of a peer that has shown a certificate. Immutable. */
+final class CertificateLogins {
+    private record OfCertificate(String user, PeerCertificate peer) implements Session {
+        @Override
+        public boolean isBroker() {
+            return peer.isBroker();
+        }
+
+        @Override
+        public boolean isByCertificate() {
+            return true;
+        }
+
+        @Override
+        public Optional<String> ended() {
+            return peer.problem();
+        }
+    }
+
+    private final List<NameSource> sources;
+    private final UnaryOperator<String> rules;
+
+    CertificateLogins(Settings settings) {
+        sources = settings.get(SecurityKeys.NAME_SOURCES);
+        rules = settings.get(SecurityKeys.NAME_RULES);
+    }
+
+    /** Throws {@link Refusal} when the certificate is not valid any more, or makes no name. */
+    Session session(PeerCertificate peer) {
+        peer.problem().ifPresent(why -> {
+            throw new Refusal(why);
+        });
+        return new OfCertificate(peer.isBroker() ? brokerName(peer.certificate()) : userName(peer.certificate()), peer);
+    }
+
+    /** The name that the audit log shows. */
+    private static String brokerName(X509Certificate certificate) {
+        return names(certificate, List.of(NameSource.values()))
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse("broker");
+    }
+
+    private String userName(X509Certificate certificate) {
+        return names(certificate, sources)
+                .map(rules)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElseThrow(
+                        () -> new Refusal(
+                                sources.equals(List.of(NameSource.SUBJECT))
+                                                && !CertificateNames.subject(certificate)
+                                                        .isEmpty()
+                                        ? "tls-name-rules make no name of the subject '"
+                                                + CertificateNames.subject(certificate) + "'"
+                                        : "tls-name-rules make no name of " + CertificateNames.describe(certificate)
+                                                + "; tls-name-sources=uri,dns,email,subject lets the rules see its alternative names"));
+    }
+
+    private static Stream<String> names(X509Certificate certificate, List<NameSource> from) {
+        return from.stream().flatMap(source -> CertificateNames.of(certificate, source).stream());
+    }
+}

@@ -1,0 +1,139 @@
+package io.gokafka.broker.security.login;
+
+import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
+import com.nimbusds.jose.jwk.source.JWKSetSource;
+import com.nimbusds.jose.jwk.source.JWKSetUnavailableException;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.tls.KeyFile;
+import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.security.tls.TlsFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.text.ParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the public keys of the provider from {@code oauth-jwks}, anew for each call. The trusted authorities are read anew, too.
+ *
+ * <p>Threading: safe for use by several threads; waits up to 3 s for a connection, and up to 3 s for each read.
+ */
+final class ProviderKeys implements JWKSetSource<SecurityContext> {
+    private static final int TIMEOUT_MILLIS = 3000;
+    private static final int MAX_BYTES = 1 << 20;
+
+    private final Settings settings;
+    private final URI address;
+
+    /** Throws {@link ConfigException} for a wrong address or file. A provider that is down does not stop the start. */
+    ProviderKeys(Settings settings) {
+        this.settings = settings;
+        String place = settings.get(SecurityKeys.JWKS);
+        try {
+            address = place.matches("(https?|file):.*")
+                    ? URI.create(place)
+                    : Path.of(place).toUri();
+            switch (address.getScheme()) {
+                case "file" -> read();
+                case "http" -> checkLoopback(place);
+                default ->
+                    new TlsFiles(settings)
+                            .read(SecurityKeys.PROVIDER_AUTHORITIES)
+                            .ifPresent(KeyFile::certificates);
+            }
+        } catch (IOException | ParseException | IllegalArgumentException e) {
+            throw new ConfigException("setting 'oauth-jwks' is " + place
+                    + ", which is no address or file of a JSON Web Key Set: " + e.getMessage());
+        }
+    }
+
+    private void checkLoopback(String place) throws IOException {
+        if (!InetAddress.getByName(address.getHost()).isLoopbackAddress()) {
+            throw new ConfigException("setting 'oauth-jwks' is " + place
+                    + ": use https, as whoever can change the keys on their way can log in");
+        }
+    }
+
+    @Override
+    public JWKSet getJWKSet(JWKSetCacheRefreshEvaluator evaluator, long now, @Nullable SecurityContext context)
+            throws KeySourceException {
+        try {
+            return read();
+        } catch (SSLHandshakeException e) {
+            throw new JWKSetUnavailableException(
+                    "the TLS handshake with " + address + " has failed: " + e.getMessage()
+                            + ". The provider's certificate must name that host, and its authority must be in oauth-ca-file;"
+                            + " see its chain by: openssl s_client -showcerts -connect " + address.getHost() + ":"
+                            + (address.getPort() < 0 ? 443 : address.getPort()),
+                    e);
+        } catch (IOException | ParseException | ConfigException e) {
+            throw new JWKSetUnavailableException(address + ": " + e, e);
+        }
+    }
+
+    private JWKSet read() throws IOException, ParseException {
+        SSLSocketFactory sockets = address.getScheme().equals("https") ? sockets() : null;
+        return parse(new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_BYTES, true, sockets)
+                .retrieveResource(address.toURL())
+                .getContent());
+    }
+
+    private SSLSocketFactory sockets() {
+        TlsFiles files = new TlsFiles(settings);
+        Optional<KeyFile> own = files.read(SecurityKeys.PROVIDER_AUTHORITIES);
+        List<X509Certificate> authorities = new ArrayList<>();
+        if (own.isEmpty()) {
+            authorities.addAll(List.of(TlsContexts.trust(List.of()).getAcceptedIssuers()));
+        }
+        own.or(() -> files.read(SecurityKeys.AUTHORITIES)).ifPresent(file -> authorities.addAll(file.certificates()));
+        return TlsContexts.of(Optional.empty(), TlsContexts.trust(authorities)).getSocketFactory();
+    }
+
+    /** A key that cannot be read is left out, so that it does not take the other keys with it (RFC 7517, section 5). */
+    private static JWKSet parse(String text) throws ParseException {
+        Map<String, Object> document = JSONObjectUtils.parse(text);
+        if (document != null && document.get("jwks_uri") instanceof String right) {
+            throw new ParseException(
+                    "this is the provider's discovery document; set oauth-jwks=" + Printable.text(right), 0);
+        }
+        Map<String, Object>[] entries = document == null ? null : JSONObjectUtils.getJSONObjectArray(document, "keys");
+        if (entries == null) {
+            throw new ParseException("it has no list \"keys\"", 0);
+        }
+        List<JWK> keys = new ArrayList<>();
+        String problem = "";
+        for (Map<String, Object> entry : entries) {
+            try {
+                keys.add(JWK.parse(entry));
+            } catch (ParseException | RuntimeException e) {
+                problem = String.valueOf(e.getMessage());
+            }
+        }
+        if (keys.isEmpty() && !problem.isEmpty()) {
+            throw new ParseException("none of its keys can be used: " + problem, 0);
+        }
+        return new JWKSet(keys);
+    }
+
+    @Override
+    public void close() {
+        // no connection stays open
+    }
+}

@@ -1,0 +1,92 @@
+package io.gokafka.broker.security.tls;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.broker.config.NameSource;
+import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.group.text.Printable;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Tells a broker's certificate from a client's by its names. One authority may sign both kinds, so a signature alone is not enough.
+ * Immutable.
+ *
+ * @param own this broker's certificate. Without a pattern, other brokers must have the same identity
+ */
+record BrokerIdentity(X509Certificate own, Optional<Pattern> subjects, Optional<Pattern> names) {
+    private static final String SUBJECT_OF_INIT = "CN=broker,OU=gokafka brokers";
+    private static final String AUTHORITY_OF_INIT = "CN=gokafka CA ";
+
+    static BrokerIdentity of(X509Certificate own, Settings settings) {
+        return new BrokerIdentity(
+                own, settings.get(SecurityKeys.BROKER_SUBJECTS), settings.get(SecurityKeys.BROKER_NAMES));
+    }
+
+    boolean matches(X509Certificate certificate) {
+        if (subjects.isEmpty() && names.isEmpty()) {
+            return isLikeOwn(certificate);
+        }
+        return subjects.filter(pattern -> hasSubject(certificate, pattern)).isPresent()
+                || names.filter(pattern -> hasName(certificate, pattern)).isPresent();
+    }
+
+    /** Certificates without a subject are all alike. A pattern matches them only where this broker has no subject either. */
+    private boolean hasSubject(X509Certificate certificate, Pattern pattern) {
+        String subject = CertificateNames.subject(certificate);
+        return (!subject.isEmpty() || CertificateNames.subject(own).isEmpty())
+                && pattern.matcher(subject).matches();
+    }
+
+    private static boolean hasName(X509Certificate certificate, Pattern pattern) {
+        return Stream.of(NameSource.URI, NameSource.DNS)
+                .flatMap(source -> CertificateNames.of(certificate, source).stream())
+                .anyMatch(name -> pattern.matcher(name).matches());
+    }
+
+    private boolean isLikeOwn(X509Certificate certificate) {
+        return CertificateNames.subject(certificate).equals(CertificateNames.subject(own))
+                && (isNamedBySubject()
+                        || (!identity(own).isEmpty() && identity(certificate).equals(identity(own))));
+    }
+
+    /** SPIRE gives each workload the same subject, {@code O=SPIRE,C=US}, and tells the workloads apart by a URI. */
+    private boolean isNamedBySubject() {
+        String subject = CertificateNames.subject(own);
+        return !subject.isEmpty()
+                && (subject.contains("CN=")
+                        || CertificateNames.of(own, NameSource.URI).isEmpty());
+    }
+
+    private static Set<String> identity(X509Certificate certificate) {
+        List<String> uris = CertificateNames.of(certificate, NameSource.URI);
+        return Set.copyOf(uris.isEmpty() ? CertificateNames.hosts(certificate) : uris);
+    }
+
+    /**
+     * Whether an authority in {@code tls-ca-file} may sign for brokers. The subject that {@code secure init} gives to brokers is the same in
+     * each cluster, and clusters have added their clients' authorities to that file. So without a pattern, that subject counts only from
+     * an authority of {@code secure init}.
+     */
+    boolean mayComeFrom(X509Certificate authority) {
+        boolean isOfInit = subjects.isEmpty()
+                && names.isEmpty()
+                && CertificateNames.subject(own).equals(SUBJECT_OF_INIT)
+                && own.getIssuerX500Principal().getName().startsWith(AUTHORITY_OF_INIT);
+        return !isOfInit || CertificateNames.subject(authority).startsWith(AUTHORITY_OF_INIT);
+    }
+
+    /** Why a certificate does not match, with the setting that helps. */
+    String mismatch(X509Certificate certificate) {
+        String subject = CertificateNames.subject(certificate);
+        if (names.isEmpty() && !subject.isEmpty() && (subjects.isPresent() || isNamedBySubject())) {
+            return "the subject '" + Printable.text(subject) + "' is not that of a broker; see tls-broker-subjects";
+        }
+        return "the names "
+                + Printable.text(CertificateNames.urisAndHosts(certificate).toString())
+                + " are not those of a broker; tls-broker-names must match a URI or a DNS name of each broker's certificate";
+    }
+}

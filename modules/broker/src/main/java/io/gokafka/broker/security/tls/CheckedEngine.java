@@ -1,0 +1,142 @@
+package io.gokafka.broker.security.tls;
+
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An engine that fails once the peer's certificate is no longer valid. The peer then connects again, with its new certificate if it has
+ * one. This holds between brokers and for HTTP/2, whose streams outlast a login. Kafka and HTTP/1 check the session for each request.
+ *
+ * <p>Brokers and clients share the gRPC port, and may need different certificates. So a broker that calls another broker offers one more
+ * protocol by ALPN (RFC 7301). That protocol is never chosen, and gives no right.
+ *
+ * <p>Threading: as any {@link SSLEngine}.
+ */
+final class CheckedEngine extends ForwardingEngine {
+    private static final System.Logger LOG = System.getLogger(CheckedEngine.class.getName());
+    private static final String OF_BROKER = "gokafka-broker";
+    private static final String HTTP_2 = "h2";
+
+    /** What an engine is for. */
+    enum Use {
+        CLIENTS,
+        BROKERS,
+        /** Between brokers whose certificates need not name the hosts of their ports. */
+        BROKERS_AT_ANY_HOST
+    }
+
+    private final Use use;
+    private final Function<SSLSession, Optional<PeerCertificate>> peers;
+    private final AtomicBoolean isLogged = new AtomicBoolean();
+    private volatile @Nullable PeerCertificate peer;
+    private volatile boolean isClosing;
+
+    CheckedEngine(SSLEngine engine, Use use, Function<SSLSession, Optional<PeerCertificate>> peers) {
+        super(engine);
+        this.use = use;
+        this.peers = peers;
+    }
+
+    @Override
+    public SSLEngineResult wrap(ByteBuffer[] sources, int offset, int length, ByteBuffer target) throws SSLException {
+        if (!isClosing) { // a closing engine sends only its last alert
+            checkPeer();
+        }
+        return notingPeer(super.wrap(sources, offset, length, target));
+    }
+
+    @Override
+    public SSLEngineResult unwrap(ByteBuffer source, ByteBuffer[] targets, int offset, int length) throws SSLException {
+        checkPeer();
+        return notingPeer(super.unwrap(source, targets, offset, length));
+    }
+
+    @Override
+    public void closeOutbound() {
+        super.closeOutbound();
+        isClosing = true;
+    }
+
+    /** A resumed TLS session is checked here, too: its handshake asks no trust manager. */
+    private SSLEngineResult notingPeer(SSLEngineResult result) {
+        if (result.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.FINISHED
+                && peer == null
+                && (use != Use.CLIENTS || HTTP_2.equals(getApplicationProtocol()))) {
+            peer = peers.apply(getSession()).orElse(null);
+        }
+        return result;
+    }
+
+    private void checkPeer() throws SSLException {
+        PeerCertificate known = peer;
+        Optional<String> problem = known == null ? Optional.empty() : known.problem();
+        if (problem.isPresent()) {
+            if (!isLogged.getAndSet(true)) {
+                LOG.log(Level.INFO, "a connection is closed: {0}", problem.get());
+            }
+            throw new SSLException(problem.get());
+        }
+    }
+
+    @Override
+    public void setSSLParameters(SSLParameters parameters) {
+        String[] offered = parameters.getApplicationProtocols();
+        String hostCheck = parameters.getEndpointIdentificationAlgorithm();
+        if (use != Use.CLIENTS && getUseClientMode() && offered.length > 0) {
+            parameters.setApplicationProtocols(Stream.concat(Arrays.stream(offered), Stream.of(OF_BROKER))
+                    .distinct()
+                    .toArray(String[]::new));
+        }
+        if (use == Use.BROKERS_AT_ANY_HOST) {
+            parameters.setEndpointIdentificationAlgorithm(null);
+        }
+        super.setSSLParameters(parameters);
+        parameters.setApplicationProtocols(offered); // the object is the caller's
+        parameters.setEndpointIdentificationAlgorithm(hostCheck);
+    }
+
+    @Override
+    public void setHandshakeApplicationProtocolSelector(
+            @Nullable BiFunction<SSLEngine, List<String>, String> selector) {
+        super.setHandshakeApplicationProtocolSelector(selector == null ? null : new Offer(selector));
+    }
+
+    /** Whether the peer of a handshake has said that it is a broker. {@code engine} is the one that a key manager is given. */
+    static boolean isCalledByBroker(SSLEngine engine) {
+        return engine.getHandshakeApplicationProtocolSelector() instanceof Offer offer && offer.isOfBroker;
+    }
+
+    /** Whether a handshake has chosen HTTP/2. */
+    static boolean isHttp2(SSLEngine engine) {
+        return HTTP_2.equals(engine.getHandshakeApplicationProtocol());
+    }
+
+    /** Notes what the peer offers by ALPN, which the JDK tells to the selector alone. */
+    private final class Offer implements BiFunction<SSLEngine, List<String>, String> {
+        private final BiFunction<SSLEngine, List<String>, String> selector;
+        private volatile boolean isOfBroker;
+
+        Offer(BiFunction<SSLEngine, List<String>, String> selector) {
+            this.selector = selector;
+        }
+
+        @Override
+        public String apply(SSLEngine engine, List<String> offered) {
+            isOfBroker = offered.contains(OF_BROKER);
+            return selector.apply(CheckedEngine.this, offered);
+        }
+    }
+}

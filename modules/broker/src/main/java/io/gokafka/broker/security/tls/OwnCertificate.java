@@ -1,0 +1,59 @@
+package io.gokafka.broker.security.tls;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.tls.KeyFile;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A certificate that this broker shows, with its key.
+ *
+ * @param file where the certificate came from, for messages
+ * @param chain the certificate and its issuers
+ * @param renewal tells an operator how to get a new certificate
+ */
+record OwnCertificate(String file, PrivateKey key, List<X509Certificate> chain, String renewal) {
+    /** Throws {@link ConfigException} when no peer would take the certificate from a server. */
+    static OwnCertificate of(KeyFile certificate, KeyFile key, String renewal, Instant now) {
+        KeyStore.PrivateKeyEntry entry = certificate.identity(key);
+        OwnCertificate own = new OwnCertificate(
+                certificate.toString(),
+                entry.getPrivateKey(),
+                Arrays.stream(entry.getCertificateChain())
+                        .map(X509Certificate.class::cast)
+                        .toList(),
+                renewal);
+        try {
+            for (X509Certificate each : own.chain) {
+                Trust.checkDates(each, now);
+            }
+        } catch (CertificateException e) {
+            throw new ConfigException(own.file + " cannot be used: " + e.getMessage() + "; " + renewal);
+        }
+        if (!CertificateNames.isForServers(own.certificate())) {
+            throw new ConfigException(own.file + " cannot be used: " + CertificateNames.describe(own.certificate())
+                    + " is not for servers; get one with the extended key usage serverAuth");
+        }
+        return own;
+    }
+
+    X509Certificate certificate() {
+        return chain.getFirst();
+    }
+
+    /** When the certificate, or one of its chain, expires. */
+    Instant expiry() {
+        return Trust.expiry(chain);
+    }
+
+    /** Without the key. */
+    @Override
+    public String toString() {
+        return file;
+    }
+}

@@ -1,0 +1,94 @@
+package io.gokafka.broker.security.tls;
+
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The certificate of one connection's peer, for as long as the connection or a session lasts. The chain is checked again only when the
+ * TLS files have changed or a certificate has expired.
+ *
+ * <p>Threading: safe for use by several threads; nothing waits.
+ */
+public final class PeerCertificate {
+    /** Gives the trust that is in force. */
+    interface Source {
+        Trust trust();
+
+        /** A certificate that was valid has expired at this time, so TLS sessions from before that time must not be resumed. */
+        void expired(long atMillis);
+    }
+
+    private record Checked(Trust by, long untilMillis, Optional<String> problem) {}
+
+    private final List<X509Certificate> chain;
+    private final Source source;
+    private final InstantSource clock;
+    private final boolean isBroker;
+    private volatile Checked checked;
+
+    PeerCertificate(List<X509Certificate> chain, Source source, InstantSource clock) {
+        this.chain = chain;
+        this.source = source;
+        this.clock = clock;
+        Trust trust = source.trust();
+        boolean isOfBroker = false;
+        try {
+            Trust.Valid valid = trust.check(chain, clock.instant());
+            isOfBroker = trust.whyNoBroker(chain.getFirst(), valid).isEmpty();
+            checked = new Checked(trust, valid.untilMillis(), Optional.empty());
+        } catch (CertificateException e) {
+            checked = failed(trust, e);
+        }
+        isBroker = isOfBroker;
+    }
+
+    /** The peer's own certificate. */
+    public X509Certificate certificate() {
+        return chain.getFirst();
+    }
+
+    /** Whether the certificate was a broker's when the peer showed it. */
+    public boolean isBroker() {
+        return isBroker;
+    }
+
+    /** Why the certificate is not valid now, if it is not: it has expired, it is revoked, or its authority was taken out. That is final. */
+    @SuppressWarnings("ReferenceEquality") // new files make a new object
+    public Optional<String> problem() {
+        Checked last = checked;
+        Trust trust = source.trust();
+        if (last.problem().isEmpty() && (last.by() != trust || clock.millis() > last.untilMillis())) {
+            last = checkAgain(trust);
+            checked = last;
+        }
+        return last.problem();
+    }
+
+    /** The names are not compared again: while brokers take new certificates one after the other, their names may differ. */
+    private Checked checkAgain(Trust trust) {
+        try {
+            Trust.Valid valid = trust.check(chain, clock.instant());
+            return new Checked(
+                    trust,
+                    valid.untilMillis(),
+                    isBroker && !valid.isOfBrokersAuthority()
+                            ? trust.whyNoBroker(certificate(), valid)
+                            : Optional.empty());
+        } catch (CertificateException e) {
+            return failed(trust, e);
+        }
+    }
+
+    private Checked failed(Trust trust, CertificateException why) {
+        long now = clock.millis();
+        chain.stream()
+                .mapToLong(each -> each.getNotAfter().toInstant().toEpochMilli())
+                .filter(end -> end < now)
+                .max()
+                .ifPresent(source::expired);
+        return new Checked(trust, Long.MAX_VALUE, Optional.of(String.valueOf(why.getMessage())));
+    }
+}

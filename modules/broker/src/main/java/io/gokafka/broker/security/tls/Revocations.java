@@ -1,0 +1,78 @@
+package io.gokafka.broker.security.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.cert.CRLReason;
+import java.security.cert.X509CRL;
+import java.security.cert.X509CRLEntry;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Certificate revocation lists (RFC 5280). A list counts after its next update is due, too, and an authority needs no list: a late file
+ * must not lock out every client. Immutable.
+ */
+record Revocations(List<X509CRL> lists) {
+    /**
+     * Whether a list of the certificate's issuer names the certificate.
+     *
+     * @param known certificates among which the issuer may be. Two authorities can have one name, and only a signature tells them apart
+     */
+    boolean has(X509Certificate certificate, List<X509Certificate> known) {
+        for (X509CRL list : lists) {
+            X509CRLEntry entry = list.getRevokedCertificate(certificate);
+            if (entry != null && entry.getRevocationReason() != CRLReason.REMOVE_FROM_CRL) {
+                List<X509Certificate> issuers = known.stream()
+                        .filter(each -> hasSigned(each, certificate))
+                        .toList();
+                if (issuers.isEmpty() || issuers.stream().anyMatch(issuer -> hasSigned(issuer, list))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** What an operator should mend. */
+    List<String> warnings(List<X509Certificate> authorities, Instant now) {
+        List<String> warnings = new ArrayList<>();
+        for (X509CRL list : lists) {
+            String name =
+                    "the revocation list of '" + list.getIssuerX500Principal().getName() + "'";
+            List<X509Certificate> named = authorities.stream()
+                    .filter(each -> each.getSubjectX500Principal().equals(list.getIssuerX500Principal()))
+                    .toList();
+            if (!named.isEmpty() && named.stream().noneMatch(issuer -> hasSigned(issuer, list))) {
+                warnings.add(
+                        name + " is not signed by that authority, and has no effect: get the list from the authority");
+            } else if (list.getNextUpdate() != null
+                    && list.getNextUpdate().toInstant().isBefore(now)) {
+                warnings.add(name + " was due for an update at "
+                        + list.getNextUpdate().toInstant() + ", and stays in use: get a new list from the authority");
+            }
+        }
+        return warnings;
+    }
+
+    static boolean hasSigned(X509Certificate issuer, X509Certificate certificate) {
+        if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    private static boolean hasSigned(X509Certificate issuer, X509CRL list) {
+        try {
+            list.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package io.gokafka.broker.security.tls;
+
+import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.broker.group.text.Printable;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.cert.CertPathBuilder;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertStore;
+import java.security.cert.CertificateException;
+import java.security.cert.CollectionCertStoreParameters;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.PKIXCertPathBuilderResult;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * Judges the certificate chains of peers by the authorities and revocation lists of one moment. New files make a new object.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class Trust {
+    private static final int MOST_REMEMBERED = 10_000;
+
+    /**
+     * A chain that is valid.
+     *
+     * @param untilMillis when the first certificate of the chain expires, in milliseconds since 1970
+     * @param isOfBrokersAuthority whether the chain's authority may sign for brokers
+     */
+    record Valid(long untilMillis, boolean isOfBrokersAuthority) {}
+
+    private final BrokerIdentity identity;
+    private final List<X509Certificate> all;
+    private final Set<TrustAnchor> ofBrokers;
+    private final Set<TrustAnchor> ofAll;
+    private final List<X509Certificate> onlyOfClients;
+    private final Revocations revocations;
+    private final X509TrustManager jdk;
+
+    /** By the digest of the chain. HTTP logs in for each request, and connections share certificates. */
+    private final Map<String, Valid> remembered = new ConcurrentHashMap<>();
+
+    /**
+     * Makes one.
+     *
+     * @param ownChain this broker's certificate and its issuers
+     * @param authorities those of {@code tls-ca-file}
+     * @param ofClients those of {@code tls-clients-ca-file}. Of these, only this broker's own authority may sign for brokers
+     */
+    Trust(
+            BrokerIdentity identity,
+            List<X509Certificate> ownChain,
+            List<X509Certificate> authorities,
+            List<X509Certificate> ofClients,
+            Revocations revocations) {
+        this.identity = identity;
+        this.revocations = revocations;
+        all = Stream.concat(authorities.stream(), ofClients.stream()).distinct().toList();
+        ofAll = anchors(all.stream());
+        onlyOfClients = ofClients.stream()
+                .filter(each -> !hasKeyOf(ownChain, each)
+                        && ownChain.stream().noneMatch(own -> Revocations.hasSigned(each, own)))
+                .toList();
+        ofBrokers = anchors(
+                authorities.stream().filter(each -> identity.mayComeFrom(each) && !hasKeyOf(onlyOfClients, each)));
+        jdk = TlsContexts.trust(all);
+    }
+
+    private static Set<TrustAnchor> anchors(Stream<X509Certificate> authorities) {
+        return authorities.map(each -> new TrustAnchor(each, null)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean hasKeyOf(List<X509Certificate> certificates, X509Certificate other) {
+        return certificates.stream().anyMatch(each -> each.getPublicKey().equals(other.getPublicKey()));
+    }
+
+    List<X509Certificate> authorities() {
+        return all;
+    }
+
+    /** How many authorities may sign for brokers, without those that another of them has signed. */
+    long rootsOfBrokers() {
+        List<X509Certificate> certificates =
+                ofBrokers.stream().map(TrustAnchor::getTrustedCert).toList();
+        return certificates.stream()
+                .filter(each -> certificates.stream()
+                        .noneMatch(other -> !other.equals(each) && Revocations.hasSigned(other, each)))
+                .count();
+    }
+
+    Revocations revocations() {
+        return revocations;
+    }
+
+    /** Why a valid chain is not a broker's, if it is not. A broker's certificate may be for servers only. */
+    Optional<String> whyNoBroker(X509Certificate certificate, Valid valid) {
+        if (!identity.matches(certificate)) {
+            return Optional.of(identity.mismatch(certificate));
+        }
+        return valid.isOfBrokersAuthority()
+                ? Optional.empty()
+                : Optional.of(CertificateNames.describe(certificate) + " is signed by '" + issuer(certificate)
+                        + "', which signs only for clients. To let it sign for brokers, have it in tls-ca-file and not in"
+                        + " tls-clients-ca-file, and set tls-broker-subjects");
+    }
+
+    /**
+     * Checks signatures, dates and revocations.
+     *
+     * @param chain as the peer has sent it, with the peer's own certificate first
+     * @throws CertificateException with a reason for people, and without a cause
+     */
+    Valid check(List<X509Certificate> chain, Instant now) throws CertificateException {
+        String digest = digest(chain);
+        Valid valid = remembered.get(digest);
+        if (valid == null || now.toEpochMilli() > valid.untilMillis()) {
+            valid = judge(chain, now);
+            if (remembered.size() >= MOST_REMEMBERED) {
+                remembered.clear();
+            }
+            remembered.put(digest, valid);
+        }
+        return valid;
+    }
+
+    private Valid judge(List<X509Certificate> chain, Instant now) throws CertificateException {
+        checkDates(chain.getFirst(), now);
+        checkByTheJdk(chain, now);
+        Optional<List<X509Certificate>> toBrokers = path(chain, ofBrokers, now);
+        List<X509Certificate> path = toBrokers.or(() -> path(chain, ofAll, now)).orElse(List.of());
+        if (path.isEmpty()) {
+            throw untrusted(chain, now);
+        }
+        List<X509Certificate> known = Stream.concat(path.stream(), all.stream()).toList();
+        for (X509Certificate each : path) {
+            if (revocations.has(each, known)) {
+                throw new CertificateException(CertificateNames.describe(each) + " is revoked");
+            }
+        }
+        // As in RFC 5280, the dates of the trusted authority at the end of the path do not count.
+        return new Valid(
+                expiry(path.subList(0, Math.max(1, path.size() - 1))).toEpochMilli(),
+                toBrokers.isPresent() && path.stream().noneMatch(each -> hasKeyOf(onlyOfClients, each)));
+    }
+
+    /** The JDK knows the rules of TLS for algorithms and key usages, but it does not tell which authority it has found. */
+    private void checkByTheJdk(List<X509Certificate> chain, Instant now) throws CertificateException {
+        X509Certificate[] array = chain.toArray(X509Certificate[]::new);
+        try {
+            if (CertificateNames.isForClients(array[0])) {
+                jdk.checkClientTrusted(array, "UNKNOWN");
+            } else {
+                jdk.checkServerTrusted(array, "UNKNOWN");
+            }
+        } catch (CertificateException e) {
+            if (e.getCause() instanceof CertPathBuilderException || lacksAuthority(chain)) {
+                throw untrusted(chain, now);
+            }
+            throw new CertificateException(CertificateNames.describe(array[0]) + " is not valid: "
+                    + Printable.text(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private boolean lacksAuthority(List<X509Certificate> chain) {
+        return chain.stream()
+                .noneMatch(each -> all.stream().anyMatch(authority -> Revocations.hasSigned(authority, each)));
+    }
+
+    private static CertificateException untrusted(List<X509Certificate> chain, Instant now)
+            throws CertificateException {
+        for (X509Certificate each : chain) {
+            checkDates(each, now);
+        }
+        return new CertificateException(CertificateNames.describe(chain.getFirst())
+                + " leads to no trusted authority: its chain ends with the issuer '" + issuer(chain.getLast())
+                + "'. Add the missing intermediate certificates to its file, or add that authority to tls-ca-file"
+                + " (for clients: tls-clients-ca-file)");
+    }
+
+    /** From the peer's certificate to the authority, with both. */
+    @SuppressWarnings("JavaUtilDate") // the JDK's parameters take no Instant
+    private static Optional<List<X509Certificate>> path(
+            List<X509Certificate> chain, Set<TrustAnchor> anchors, Instant now) {
+        try {
+            X509CertSelector target = new X509CertSelector();
+            target.setCertificate(chain.getFirst());
+            PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, target);
+            parameters.setRevocationEnabled(false);
+            parameters.setDate(Date.from(now));
+            parameters.setMaxPathLength(-1);
+            parameters.addCertStore(CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+            PKIXCertPathBuilderResult result = (PKIXCertPathBuilderResult)
+                    CertPathBuilder.getInstance("PKIX").build(parameters);
+            List<X509Certificate> path = new ArrayList<>();
+            result.getCertPath().getCertificates().forEach(each -> path.add((X509Certificate) each));
+            path.add(result.getTrustAnchor().getTrustedCert());
+            return Optional.of(path);
+        } catch (GeneralSecurityException _) { // no path, or no authority at all
+            return Optional.empty();
+        }
+    }
+
+    static void checkDates(X509Certificate certificate, Instant now) throws CertificateException {
+        Instant start = certificate.getNotBefore().toInstant();
+        Instant end = certificate.getNotAfter().toInstant();
+        if (now.isAfter(end)) {
+            throw new CertificateException(CertificateNames.describe(certificate) + " has expired at " + end);
+        }
+        if (now.isBefore(start)) {
+            throw new CertificateException(CertificateNames.describe(certificate) + " is not valid before " + start
+                    + "; check this machine's clock");
+        }
+    }
+
+    /** When the first of these certificates expires. */
+    static Instant expiry(List<X509Certificate> certificates) {
+        return certificates.stream()
+                .map(each -> each.getNotAfter().toInstant())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    private static String issuer(X509Certificate certificate) {
+        return Printable.text(certificate.getIssuerX500Principal().getName());
+    }
+
+    private static String digest(List<X509Certificate> chain) throws CertificateException {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (X509Certificate each : chain) {
+                digest.update(each.getEncoded());
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (GeneralSecurityException e) {
+            throw new CertificateException("the certificate cannot be encoded: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.gokafka.broker.security.tls;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.tls.KeyFile;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A value that is made from some files, and made again when the files change. Contents are compared, not times: Kubernetes replaces secrets
+ * by switching a link. For one thread at a time.
+ */
+final class WatchedFiles<T> {
+    private static final System.Logger LOG = System.getLogger(WatchedFiles.class.getName());
+
+    private final Supplier<List<KeyFile>> read;
+    private final Function<List<KeyFile>, T> make;
+    private List<KeyFile> files;
+    private T value;
+    private String problem = "";
+    private boolean problemIsLogged;
+
+    /** Both functions throw {@link ConfigException} when a file cannot be used, and so does this constructor. */
+    WatchedFiles(Supplier<List<KeyFile>> read, Function<List<KeyFile>, T> make) {
+        this.read = read;
+        this.make = make;
+        files = read.get();
+        value = make.apply(files);
+    }
+
+    T value() {
+        return value;
+    }
+
+    /** Takes over files that have changed, and returns whether it did. Broken files leave the old value in place. */
+    boolean reload() {
+        try {
+            List<KeyFile> now = read.get();
+            boolean hasChanged = !now.equals(files);
+            if (hasChanged) {
+                value = make.apply(now);
+                files = now;
+            }
+            problem = "";
+            return hasChanged;
+        } catch (ConfigException e) {
+            tell(String.valueOf(e.getMessage()));
+            return false;
+        }
+    }
+
+    /** Logs only what is seen twice: files may be caught while they are being replaced. */
+    private void tell(String now) {
+        if (!now.equals(problem)) {
+            problem = now;
+            problemIsLogged = false;
+        } else if (!problemIsLogged) {
+            problemIsLogged = true;
+            LOG.log(Level.ERROR, "the TLS files cannot be used, so the earlier ones stay in use: {0}", now);
+        }
+    }
+}
