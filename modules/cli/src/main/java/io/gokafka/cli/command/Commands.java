@@ -48,6 +48,7 @@ public final class Commands {
                     "secure init", "", "make a CA, certificates, an admin user, and configurations that use them"),
             new CommandSpec("secure renew", "", "make a new certificate for the brokers"),
             new CommandSpec("secure certificate", "USER", "make a certificate that a user logs in with"),
+            new CommandSpec("secure revoke", "[USER]", "end the certificates of a user, or one certificate"),
             new CommandSpec("users create", "USER", "create a user with a password"),
             new CommandSpec("users password", "USER", "change a user's password, which ends its sessions"),
             new CommandSpec("users list", "", "list the users that have a password"),
@@ -109,6 +110,7 @@ public final class Commands {
             case "secure init" -> new SecureInitCommand();
             case "secure renew" -> new SecureRenewCommand();
             case "secure certificate" -> new SecureCertificateCommand();
+            case "secure revoke" -> new SecureRevokeCommand();
             case "users create" -> new UsersPasswordCommand(true);
             case "users password" -> new UsersPasswordCommand(false);
             case "users list" -> new UsersListCommand();

@@ -5,14 +5,12 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.secure.SecureFolder;
 import java.nio.file.Path;
 
-/** The flags of all {@code secure} commands. */
+/** The flags of the {@code secure} commands that make a certificate. */
 final class SecureOptions {
-    @Parameter(
-            names = "--out",
-            order = 10,
-            placeholder = "FOLDER",
-            description =
-                    "Where the cluster's certificates and configurations are (default ./" + SecureFolder.DEFAULT + ")")
+    static final String OUT =
+            "Where the cluster's certificates and configurations are (default ./" + SecureFolder.DEFAULT + ")";
+
+    @Parameter(names = "--out", order = 10, placeholder = "FOLDER", description = OUT)
     private Path out = Path.of(SecureFolder.DEFAULT);
 
     /** Apple's systems refuse server certificates that last longer than 825 days. */

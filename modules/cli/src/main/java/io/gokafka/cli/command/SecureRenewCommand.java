@@ -4,8 +4,10 @@ import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.secure.HostNames;
+import io.gokafka.cli.secure.Revoker;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +26,18 @@ final class SecureRenewCommand implements Command {
     @Override
     public ExitCode run(Invocation invocation) throws IOException, InterruptedException {
         invocation.plain().end();
-        Path file = options.folder().renew(hosts == null ? List.of() : HostNames.parse(hosts), options.days());
+        Path file = options.folder().path().resolve("broker.pem");
+        X509Certificate earlier =
+                options.folder().renew(hosts == null ? List.of() : HostNames.parse(hosts), options.days());
         invocation
                 .out()
                 .line("renewed " + file + " for " + options.days()
                         + " days; copy it to each broker, which takes it without a restart");
+        invocation
+                .out()
+                .line(
+                        "the earlier certificate stays valid; when all brokers have the new one, this ends it: gokafka secure revoke --serial "
+                                + Revoker.text(earlier.getSerialNumber()));
         return ExitCode.OK;
     }
 }

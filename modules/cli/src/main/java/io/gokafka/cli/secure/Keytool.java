@@ -54,8 +54,10 @@ final class Keytool {
             throws IOException, InterruptedException {
         String password = SecureFolder.randomText();
         Path file = Files.createTempFile("gokafka", ".p12");
-        List<String> arguments = new ArrayList<>(
-                List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1", "-sigalg", "SHA256withECDSA"));
+        List<String> arguments = new ArrayList<>(List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1"));
+        if (signer.map(own -> own.getPrivateKey().getAlgorithm().equals("EC")).orElse(true)) {
+            arguments.addAll(List.of("-sigalg", "SHA256withECDSA")); // for another key, keytool chooses
+        }
         arguments.addAll(List.of("-dname", subject, "-startdate", "-1d", "-validity", Integer.toString(days + 1)));
         arguments.addAll(List.of("-alias", NEW, "-keystore", file.toString(), "-storepass:env", PASSWORD_VARIABLE));
         signer.ifPresent(_ -> arguments.addAll(List.of("-signer", SIGNER)));

@@ -10,15 +10,21 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.KeyStore;
 import java.security.SecureRandom;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +37,12 @@ public record SecureFolder(Path path) {
 
     /** How long an authority lasts, and so any certificate. */
     public static final int MOST_DAYS = 3650;
+
+    /** The users' certificates that were made and have not expired, without their keys. */
+    static final String ISSUED = "issued.pem";
+
+    /** The kinds of alternative names that are hosts: DNS names and IP addresses (RFC 5280). */
+    private static final Set<Integer> HOST_KINDS = Set.of(2, 7);
 
     /** With a unit, which the subjects of users lack: so no user's name makes a broker. */
     private static final String BROKER_SUBJECT = "CN=broker,OU=gokafka brokers";
@@ -71,19 +83,22 @@ public record SecureFolder(Path path) {
         return "node" + (index + 1) + ".properties";
     }
 
-    /** Replaces the brokers' key and certificate, for the same hosts and some more. Returns the file. */
-    public Path renew(List<String> moreHosts, int days) throws IOException, InterruptedException {
+    /** Replaces the brokers' key and certificate, for the same hosts and some more. Returns the earlier certificate. */
+    public X509Certificate renew(List<String> moreHosts, int days) throws IOException, InterruptedException {
         Path file = path.resolve("broker.pem");
         KeyStore.PrivateKeyEntry authority = authority();
         List<String> hosts = new ArrayList<>(moreHosts);
+        X509Certificate earlier = KeyFile.read(file, "").certificates().getFirst();
         try {
-            Optional.ofNullable(KeyFile.read(file, "").certificates().getFirst().getSubjectAlternativeNames())
-                    .ifPresent(names -> names.forEach(name -> hosts.add(String.valueOf(name.get(1)))));
+            Optional.ofNullable(earlier.getSubjectAlternativeNames()).stream()
+                    .flatMap(Collection::stream)
+                    .filter(name -> HOST_KINDS.contains(name.getFirst()))
+                    .forEach(name -> hosts.add(String.valueOf(name.get(1))));
         } catch (CertificateParsingException e) {
             throw CliException.failed(file + " has damaged host names", e);
         }
         write(file, brokerFile(authority, hosts, days));
-        return file;
+        return earlier;
     }
 
     /** Makes a user's key and certificate, as PEM and as properties. Returns the two files. */
@@ -92,17 +107,43 @@ public record SecureFolder(Path path) {
         KeyStore.PrivateKeyEntry own = Keytool.certificate(authority, "CN=" + user, List.of(), days);
         Path folder = Files.createDirectories(path.resolve("clients"));
         List<Path> files = List.of(folder.resolve(user + ".pem"), folder.resolve(user + ".properties"));
+        remember(Stream.concat(certificatesIn("clients/" + user + ".pem").stream(), Stream.of((X509Certificate)
+                own.getCertificate())));
+        // While the authority is changed, the brokers may show a certificate of either.
+        String trusted =
+                certificatesIn("ca.pem").stream().map(SecureFolder::pem).collect(Collectors.joining());
         write(files.getFirst(), certificate(own) + key(own));
-        write(files.getLast(), Templates.clientWithCertificate(certificate(own), key(own), certificate(authority)));
+        write(files.getLast(), Templates.clientWithCertificate(certificate(own), key(own), trusted));
         return files;
     }
 
-    private KeyStore.PrivateKeyEntry authority() {
+    /** A new certificate replaces the file of the earlier one, which stays valid until it is revoked. */
+    private void remember(Stream<X509Certificate> certificates) throws IOException {
+        Instant now = Instant.now();
+        write(
+                path.resolve(ISSUED),
+                Stream.concat(certificatesIn(ISSUED).stream(), certificates)
+                        .filter(each -> each.getNotAfter().toInstant().isAfter(now))
+                        .distinct()
+                        .map(SecureFolder::pem)
+                        .collect(Collectors.joining()));
+    }
+
+    /** The certificates in a file of the folder; none when the file does not exist. */
+    List<X509Certificate> certificatesIn(String name) {
+        Path file = path.resolve(name);
+        return Files.exists(file) ? KeyFile.read(file, "").certificates() : List.of();
+    }
+
+    /** The authority in {@code ca.pem} that {@code ca.key} belongs to. While the authority is changed, the file has two. */
+    KeyStore.PrivateKeyEntry authority() {
         if (!Files.exists(path.resolve("ca.key"))) {
             throw CliException.usage(
                     path.resolve("ca.key") + " does not exist: name the folder of 'gokafka secure init' by --out");
         }
-        return KeyFile.read(path.resolve("ca.pem"), "").identity(KeyFile.read(path.resolve("ca.key"), ""));
+        KeyStore.PrivateKeyEntry found =
+                KeyFile.read(path.resolve("ca.pem"), "").identity(KeyFile.read(path.resolve("ca.key"), ""));
+        return new KeyStore.PrivateKeyEntry(found.getPrivateKey(), new Certificate[] {found.getCertificate()});
     }
 
     private static String brokerFile(KeyStore.PrivateKeyEntry authority, List<String> hosts, int days)
@@ -122,15 +163,19 @@ public record SecureFolder(Path path) {
     }
 
     /** A temporary file is its owner's alone from the start. */
-    private static void write(Path file, String text) throws IOException {
+    static void write(Path file, String text) throws IOException {
         Path fresh = Files.createTempFile(Objects.requireNonNull(file.getParent()), ".new", "");
         Files.writeString(fresh, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static String certificate(KeyStore.PrivateKeyEntry entry) {
+        return pem(entry.getCertificate());
+    }
+
+    private static String pem(Certificate certificate) {
         try {
-            return Templates.pem("CERTIFICATE", entry.getCertificate().getEncoded());
+            return Templates.pem("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateEncodingException e) {
             throw new IllegalStateException("a certificate that was read cannot be written", e);
         }

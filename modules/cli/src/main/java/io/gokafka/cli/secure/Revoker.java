@@ -1,0 +1,127 @@
+package io.gokafka.cli.secure;
+
+import io.gokafka.api.tls.KeyFile;
+import io.gokafka.cli.error.CliException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CRLException;
+import java.security.cert.X509CRL;
+import java.security.cert.X509CRLEntry;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Revokes certificates that the authority of a {@link SecureFolder} has signed. Throws {@link CliException} when it cannot. */
+public final class Revoker {
+    private final SecureFolder folder;
+    private final KeyStore.PrivateKeyEntry authority;
+
+    /** Reads the folder's authority. */
+    public Revoker(SecureFolder folder) {
+        this.folder = folder;
+        authority = folder.authority();
+    }
+
+    /** The serial numbers of all certificates that the folder has made for a user; at least one. */
+    public List<BigInteger> ofUser(String user) {
+        List<BigInteger> serials = Stream.of(SecureFolder.ISSUED, "clients/" + user + ".pem")
+                .flatMap(name -> folder.certificatesIn(name).stream())
+                .filter(each -> each.getSubjectX500Principal().getName().equals("CN=" + user) && isOwn(each))
+                .map(X509Certificate::getSerialNumber)
+                .distinct()
+                .toList();
+        if (serials.isEmpty()) {
+            throw CliException.usage(folder.path() + " knows no certificate of the user '" + user
+                    + "': name the certificate by --file or by --serial");
+        }
+        return serials;
+    }
+
+    /** The serial number of the first certificate in a file. */
+    public BigInteger ofFile(Path file) {
+        X509Certificate certificate = KeyFile.read(file, "").certificates().getFirst();
+        if (certificate.equals(authority.getCertificate())) {
+            throw CliException.usage(file + " has the authority itself: to end an authority, take it out of ca.pem");
+        }
+        if (!isOwn(certificate)) {
+            throw CliException.usage("the certificate in " + file + " is not signed by "
+                    + folder.path().resolve("ca.key") + ": revoke it at its own authority, '"
+                    + certificate.getIssuerX500Principal().getName() + "', and set tls-crl-file to that list");
+        }
+        return certificate.getSerialNumber();
+    }
+
+    /** Adds serial numbers to {@code revoked.pem}, and returns that file. The lists of other authorities stay in the file. */
+    public Path revoke(Collection<BigInteger> serials, Instant now) throws IOException {
+        checkNotInUse(serials);
+        Path file = folder.path().resolve("revoked.pem");
+        SortedMap<BigInteger, Instant> revoked = new TreeMap<>();
+        StringBuilder text = new StringBuilder();
+        for (X509CRL list : Files.exists(file) ? KeyFile.read(file, "").revocationLists() : List.<X509CRL>of()) {
+            if (isOwn(list)) {
+                Objects.requireNonNullElse(list.getRevokedCertificates(), Set.<X509CRLEntry>of())
+                        .forEach(entry -> revoked.put(
+                                entry.getSerialNumber(),
+                                entry.getRevocationDate().toInstant()));
+            } else {
+                text.append(pem(list));
+            }
+        }
+        serials.forEach(serial -> revoked.putIfAbsent(serial, now));
+        SecureFolder.write(file, text + Templates.pem("X509 CRL", RevocationList.sign(authority, revoked, now)));
+        return file;
+    }
+
+    /** A serial number as {@code openssl x509 -serial} prints it. */
+    public static String text(BigInteger serial) {
+        String digits = serial.toString(16).toUpperCase(Locale.ROOT);
+        return digits.length() % 2 == 0 ? digits : "0" + digits;
+    }
+
+    private void checkNotInUse(Collection<BigInteger> serials) {
+        if (folder.certificatesIn("broker.pem").stream()
+                .anyMatch(each -> isOwn(each) && serials.contains(each.getSerialNumber()))) {
+            throw CliException.usage(
+                    "this is the certificate in " + folder.path().resolve("broker.pem")
+                            + ", and the brokers would refuse each other: run 'gokafka secure renew' first, and copy the new"
+                            + " file to each broker");
+        }
+    }
+
+    private boolean isOwn(X509Certificate certificate) {
+        try {
+            certificate.verify(authority.getCertificate().getPublicKey());
+            return true;
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    private boolean isOwn(X509CRL list) {
+        try {
+            list.verify(authority.getCertificate().getPublicKey());
+            return true;
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    private static String pem(X509CRL list) {
+        try {
+            return Templates.pem("X509 CRL", list.getEncoded());
+        } catch (CRLException e) {
+            throw new IllegalStateException("a revocation list that was read cannot be written", e);
+        }
+    }
+}
