@@ -12,7 +12,7 @@ import java.util.Set;
  */
 public record DescribeLogs(Optional<Set<TopicPartition>> partitions) implements Request<DescribeLogs.Result> {
     public DescribeLogs {
-        partitions = partitions.map(Set::copyOf);
+        partitions = partitions.map(Copies::of);
     }
 
     /**

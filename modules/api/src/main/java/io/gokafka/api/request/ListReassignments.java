@@ -13,7 +13,7 @@ import java.util.Set;
  */
 public record ListReassignments(Optional<Set<TopicPartition>> partitions) implements Request<ListReassignments.Result> {
     public ListReassignments {
-        partitions = partitions.map(Set::copyOf);
+        partitions = partitions.map(Copies::of);
     }
 
     /** Those that are being moved. */

@@ -2,9 +2,14 @@ package io.gokafka.api.security;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.RequestException;
+import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.ReadableByteChannel;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection's place at a {@link PortGuard}. The server tells it how far the connection has come, and the guard closes the connection
@@ -52,6 +58,7 @@ public final class Admission {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicInteger handshakeTasks = new AtomicInteger();
     private final AtomicBoolean isCounted = new AtomicBoolean(true);
+    private volatile @Nullable Session session;
 
     Admission(
             PortGuard guard,
@@ -82,7 +89,7 @@ public final class Admission {
     }
 
     /**
-     * Counts bytes that came from the socket. After the login this costs one volatile read.
+     * Counts bytes that came from the socket. Users who have no right at all may send only 16 MiB on all their open connections.
      *
      * @return false when the guard has closed the connection, as for more than {@link PortLimits#BYTES_BEFORE_LOGIN}; drop the bytes then
      */
@@ -95,8 +102,34 @@ public final class Admission {
             } else if (total > USUAL_BYTES && total - count <= USUAL_BYTES) {
                 guard.sentMuch(this);
             }
+        } else if (count > 0 && isWithoutRights()) {
+            guard.receivedWithoutRights(this, count);
         }
         return stage() != Stage.CLOSED;
+    }
+
+    /** A blocking channel that reads from a socket and calls {@link #received}. Closing it closes the socket. */
+    public ReadableByteChannel counting(ReadableByteChannel socket) {
+        return new ReadableByteChannel() {
+            @Override
+            public int read(ByteBuffer target) throws IOException {
+                int count = socket.read(target);
+                if (!received(count)) {
+                    throw new ClosedChannelException();
+                }
+                return count;
+            }
+
+            @Override
+            public boolean isOpen() {
+                return socket.isOpen();
+            }
+
+            @Override
+            public void close() throws IOException {
+                socket.close();
+            }
+        };
     }
 
     /**
@@ -157,6 +190,40 @@ public final class Admission {
      */
     public void loggedIn(Session session) {
         guard.loggedIn(this, session);
+        this.session = session;
+    }
+
+    /** The name of the user who has logged in; empty for a stranger. */
+    public String user() {
+        Session known = session;
+        return known == null ? "" : known.user();
+    }
+
+    /** Whether the connection's user has no right at all, by the rules of this moment. False for a stranger. */
+    public boolean isWithoutRights() {
+        Session known = session;
+        return known != null && !guard.hasAnyRight(known);
+    }
+
+    /**
+     * Takes a turn for a request of a user {@linkplain #isWithoutRights without rights}. Such a user gets 250 small requests a second, and 2
+     * MB of large requests, on all its connections to this port together.
+     *
+     * @param bytes the size of the request
+     * @return how long the request has to wait; at most 10 s
+     * @throws RequestException {@code OVERLOADED} when the wait would be longer; the guard has closed the connection then
+     */
+    public Duration reserve(long bytes) {
+        return guard.reserve(this, user(), bytes);
+    }
+
+    /**
+     * Measures the work for a request of a user without rights. The user's next requests wait ten times as long as that work takes.
+     *
+     * @return what to run once when the request is answered
+     */
+    public Runnable beginWork(long bytes) {
+        return guard.beginWork(user(), bytes);
     }
 
     /** Closes the connection, and logs why at a bounded rate. Does nothing when the connection is closed. */

@@ -3,11 +3,13 @@ package io.gokafka.api.security;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.function.LongSupplier;
 
@@ -22,6 +24,7 @@ import java.util.function.LongSupplier;
  *   <li>Users share {@link PortLimits#connections} places. When all are taken, the user with the most connections loses its newest
  *       connection to a user with fewer. So one user cannot keep an administrator out.
  *   <li>Brokers need no place.
+ *   <li>Users who have no right at all get few requests and bytes: see {@link Admission#reserve}.
  * </ul>
  *
  * <p>The guard does no IO and has no thread, so blocking and non-blocking servers can use it:
@@ -51,6 +54,8 @@ public final class PortGuard {
     private final Security security;
     private final AddressLimit byAddress;
     private final LongSupplier nanos;
+
+    private final UsersWithoutRights withoutRights = new UsersWithoutRights();
 
     // Guarded by this.
     private final Strangers strangers = new Strangers();
@@ -125,6 +130,7 @@ public final class PortGuard {
 
     /** Closes the strangers whose time to log in is over. The owner of the port calls this about once a second. */
     public void closeOverdue() {
+        withoutRights.forgetQuietUsers(nanos.getAsLong());
         List<Eviction> evictions;
         synchronized (this) {
             String why = "it has not logged in at " + limits.name() + " within "
@@ -205,6 +211,38 @@ public final class PortGuard {
         close(evictions);
     }
 
+    boolean hasAnyRight(Session session) {
+        return security.rights().hasAny(session);
+    }
+
+    void receivedWithoutRights(Admission connection, long bytes) {
+        withoutRights
+                .received(connection, bytes)
+                .ifPresent(most -> expel(
+                        most,
+                        "users without any right have sent more than " + UsersWithoutRights.MOST_BYTES + " bytes to "
+                                + limits.name() + ", and this connection has sent most"));
+    }
+
+    Duration reserve(Admission connection, String user, long bytes) {
+        OptionalLong wait = withoutRights.reserve(user, bytes, nanos.getAsLong());
+        if (wait.isEmpty()) {
+            String why = "user '" + user + "' has no rights, and has sent requests for more than "
+                    + UsersWithoutRights.LONGEST_WAIT.toSeconds() + " s ahead";
+            expel(connection, why);
+            throw new RequestException(ErrorCode.OVERLOADED, why);
+        }
+        return Duration.ofNanos(wait.getAsLong());
+    }
+
+    Runnable beginWork(String user, long bytes) {
+        long start = nanos.getAsLong();
+        return () -> {
+            long now = nanos.getAsLong();
+            withoutRights.charge(user, bytes, now - start, now);
+        };
+    }
+
     void expel(Admission connection, String why) {
         synchronized (this) {
             if (connection.stage() == Admission.Stage.CLOSED) {
@@ -218,6 +256,7 @@ public final class PortGuard {
     synchronized void remove(Admission connection) {
         leavePlace(connection);
         connection.advanceTo(Admission.Stage.CLOSED);
+        withoutRights.forget(connection);
     }
 
     private void leavePlace(Admission connection) {

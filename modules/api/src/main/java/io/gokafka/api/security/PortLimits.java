@@ -20,6 +20,19 @@ public record PortLimits(String name, int connections, int strangers, Duration l
     /** How many bytes a connection may send before its login. A handshake and the largest token fit twice. */
     public static final int BYTES_BEFORE_LOGIN = 192 << 10;
 
+    /** The largest request of a user who has no right at all, in bytes. */
+    public static final int REQUEST_BYTES_WITHOUT_RIGHTS = 4 << 20;
+
+    /** How many parts (topics, partitions, groups and the like) one request of a user who has no right at all may have. */
+    public static final int PARTS_WITHOUT_RIGHTS = 10_000;
+
+    /** The same for all other users. A part takes up to 2 KiB until it is answered, so this is 262,144 with a heap of 512 MiB. */
+    public static final int PARTS =
+            (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() >> 11);
+
+    /** A request with more parts than this is handled on {@link CpuThreads#REQUESTS}. */
+    public static final int CHEAP_PARTS = 1024;
+
     /** The time to log in on the ports of clients. It includes the handshake and the pauses after wrong passwords. */
     public static final Duration LOGIN_TIME = Duration.ofSeconds(20);
 

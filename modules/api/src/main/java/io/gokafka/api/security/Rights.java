@@ -26,6 +26,11 @@ public interface Rights {
     /** Whether a client has a right. Nothing is logged. */
     boolean has(RequestContext client, Right right);
 
+    /** Whether a rule or a setting allows the user anything at all. It is asked for each request, so it must be quick. */
+    default boolean hasAny(Session session) {
+        return true;
+    }
+
     /**
      * Checks a right that a client tries to use, and logs that.
      *

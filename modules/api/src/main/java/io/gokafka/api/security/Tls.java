@@ -1,5 +1,6 @@
 package io.gokafka.api.security;
 
+import io.gokafka.api.tls.GuardedEngine;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
@@ -18,14 +19,14 @@ public record Tls(SSLContext clients, SSLContext brokers) {
 
     /** An engine for an accepted connection of a client. It asks for no certificate unless it is told to. */
     public SSLEngine acceptClient() {
-        SSLEngine engine = clients.createSSLEngine();
+        SSLEngine engine = new GuardedEngine(clients.createSSLEngine());
         engine.setUseClientMode(false);
         return engine;
     }
 
     /** An engine for an accepted connection that must be a broker's. */
     public SSLEngine acceptBroker() {
-        SSLEngine engine = brokers.createSSLEngine();
+        SSLEngine engine = new GuardedEngine(brokers.createSSLEngine());
         engine.setUseClientMode(false);
         engine.setNeedClientAuth(true);
         return engine;

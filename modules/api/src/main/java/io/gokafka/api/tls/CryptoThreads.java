@@ -19,8 +19,8 @@ import java.util.function.Supplier;
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class CryptoThreads implements Executor {
-    /** For handshakes on connections that carry Raft's messages. */
-    public static final CryptoThreads BROKER_HANDSHAKES = new CryptoThreads(new CpuThreads("broker handshakes"));
+    /** For handshakes on connections that carry Raft's messages. Both ends of a pair of brokers may shake hands at once. */
+    public static final CryptoThreads BROKER_HANDSHAKES = new CryptoThreads("broker handshakes", 2, 4096);
 
     /** For handshakes on the Kafka, gRPC and HTTP ports. */
     public static final CryptoThreads CLIENT_HANDSHAKES = new CryptoThreads(new CpuThreads("client handshakes"));

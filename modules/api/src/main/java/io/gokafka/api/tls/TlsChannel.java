@@ -1,15 +1,18 @@
 package io.gokafka.api.tls;
 
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Admission;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.GatheringByteChannel;
+import java.nio.channels.ReadableByteChannel;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -27,7 +30,7 @@ import javax.net.ssl.SSLSession;
 public final class TlsChannel implements ByteChannel, GatheringByteChannel {
     private final ByteChannel channel;
     private final SSLEngine engine;
-    private final CryptoThreads threads;
+    private final Threads threads;
     private final TlsWriter writer;
     private final TlsReader reader;
     private final ReentrantLock reading = new ReentrantLock();
@@ -39,11 +42,20 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
 
     /** Makes one whose handshake computes on the given threads; nothing is sent yet. */
     public TlsChannel(ByteChannel channel, SSLEngine engine, CryptoThreads threads) {
+        this(channel, channel, engine, threads::call);
+    }
+
+    /** Makes one for an accepted connection. The admission counts the bytes, and computes the handshake. Nothing is sent yet. */
+    public TlsChannel(ByteChannel channel, SSLEngine engine, Admission admission) {
+        this(channel, admission.counting(channel), engine, admission::computeHandshake);
+    }
+
+    private TlsChannel(ByteChannel channel, ReadableByteChannel in, SSLEngine engine, Threads threads) {
         this.threads = threads;
         this.channel = channel;
         this.engine = engine;
         writer = new TlsWriter(engine, channel);
-        reader = new TlsReader(engine, channel, writer);
+        reader = new TlsReader(engine, in, writer);
     }
 
     /**
@@ -77,6 +89,10 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
         } finally {
             endReading();
         }
+    }
+
+    private interface Threads {
+        Optional<IOException> call(Supplier<Optional<IOException>> step);
     }
 
     private interface Step {

@@ -13,6 +13,9 @@ final class TlsReader {
     /** What an idle connection waits with. Most requests without records fit. */
     private static final int SMALL = 2 << 10;
 
+    /** A fast peer never lets a read wait, so a virtual thread would keep its carrier. These records take up to 2 ms. */
+    private static final int RECORDS_BETWEEN_YIELDS = 128;
+
     private final SSLEngine engine;
     private final ReadableByteChannel channel;
     private final TlsWriter writer;
@@ -24,6 +27,8 @@ final class TlsReader {
 
     /** Decrypted and not read. */
     private ByteBuffer plain = none;
+
+    private int decrypted;
 
     TlsReader(SSLEngine engine, ReadableByteChannel channel, TlsWriter writer) {
         this.engine = engine;
@@ -66,9 +71,13 @@ final class TlsReader {
     }
 
     /** Decrypts one record, straight into the target if it fits. False when no whole one is there. */
+    @SuppressWarnings("ThreadPriorityCheck") // a virtual thread that yields gives its carrier to the next one
     private boolean decrypt(ByteBuffer target) throws IOException {
         if (!records.hasRemaining()) {
             return false;
+        }
+        if (++decrypted % RECORDS_BETWEEN_YIELDS == 0 && Thread.currentThread().isVirtual()) {
+            Thread.yield();
         }
         SSLEngineResult result = engine.unwrap(records, target);
         if (result.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW) {

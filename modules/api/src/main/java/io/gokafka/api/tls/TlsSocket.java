@@ -1,6 +1,7 @@
 package io.gokafka.api.tls;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.Tls;
 import java.io.EOFException;
 import java.io.IOException;
@@ -66,7 +67,15 @@ public class TlsSocket extends Socket {
 
     /** As {@link TlsChannel#handshake}, computed on the given threads. */
     public final SSLSession handshake(SSLEngine engine, CryptoThreads threads) throws IOException {
-        TlsChannel channel = new TlsChannel(new Streams(plain(), super.getOutputStream()), engine, threads);
+        return handshake(new TlsChannel(new Streams(plain(), super.getOutputStream()), engine, threads));
+    }
+
+    /** As {@link TlsChannel#handshake}, within the limits of the port that has accepted this socket. */
+    public final SSLSession handshake(SSLEngine engine, Admission admission) throws IOException {
+        return handshake(new TlsChannel(new Streams(plain(), super.getOutputStream()), engine, admission));
+    }
+
+    private SSLSession handshake(TlsChannel channel) throws IOException {
         tls = channel;
         return channel.handshake();
     }

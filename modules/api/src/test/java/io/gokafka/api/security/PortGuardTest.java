@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.tls.CryptoThreads;
 import java.net.InetAddress;
@@ -37,12 +39,69 @@ class PortGuardTest {
     private PortGuard guard(int strangers) {
         return new PortGuard(
                 new PortLimits("test-addr", 3, strangers, Duration.ofSeconds(20), CryptoThreads.CLIENT_HANDSHAKES),
-                Security.OFF,
+                new Security(
+                        SecurityMode.REQUIRED,
+                        Optional.empty(),
+                        Optional.empty(),
+                        new AllButNobody(),
+                        Quotas.NONE,
+                        AddressLimit.NONE),
                 _ -> {
                     counted++;
                     return Optional.of(() -> counted--);
                 },
                 () -> nanos);
+    }
+
+    private static final class AllButNobody implements Rights {
+        @Override
+        public boolean hasAny(Session session) {
+            return !session.user().equals("nobody");
+        }
+
+        @Override
+        public boolean has(RequestContext client, Right right) {
+            return hasAny(client.session());
+        }
+
+        @Override
+        public Optional<Failure> check(RequestContext client, Right right, String request) {
+            throw new AssertionError("the guard logs no use of a right");
+        }
+    }
+
+    private Admission withoutRights(String name) {
+        Admission connection = stranger(name);
+        connection.loggedIn(() -> "nobody");
+        return connection;
+    }
+
+    @Test
+    void usersWithoutRightsLoseTheConnectionThatHasSentMost() {
+        assertTrue(withoutRights("most").received(UsersWithoutRights.MOST_BYTES - 10));
+        assertTrue(withoutRights("little").received(11));
+        assertEquals(List.of("most"), closed);
+    }
+
+    @Test
+    void userWithoutRightsWaitsAfterABurstAndIsClosedAfterAFlood() {
+        Admission flood = withoutRights("flood");
+        assertEquals(Duration.ZERO, flood.reserve(8_000_000));
+        assertEquals(Duration.ofMillis(2004), flood.reserve(20_000_000));
+        assertEquals(Duration.ZERO, flood.reserve(100), "a small request does not wait for large ones");
+        assertThrows(RequestException.class, () -> flood.reserve(1_000_000));
+        assertEquals(List.of("flood"), closed);
+        nanos += Duration.ofSeconds(15).toNanos();
+        assertEquals(Duration.ZERO, withoutRights("later").reserve(1_000_000));
+    }
+
+    @Test
+    void userWithoutRightsPaysForTheWorkOfASmallRequest() {
+        Admission connection = withoutRights("costly");
+        List<Runnable> answered = List.of(connection.beginWork(100), connection.beginWork(100));
+        nanos += Duration.ofMillis(150).toNanos();
+        answered.forEach(Runnable::run);
+        assertEquals(Duration.ofSeconds(1), connection.reserve(100));
     }
 
     private static InetSocketAddress at(String address) {

@@ -4,14 +4,18 @@ import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.security.CpuThreads;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.broker.compaction.KeyedRecords;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Reads and decompresses batches. Large ones are handled one at a time, to bound the memory. */
+/**
+ * Reads and decompresses batches. Large ones are handled on one platform thread: that bounds the memory, and a virtual thread would
+ * keep its carrier from Raft.
+ */
 final class Unfolding {
     /** The most bytes that a batch may unfold to: twice the largest batch that there can be. */
     private static final int MAX_BYTES = KeyedRecords.MAX_UNFOLDED;
@@ -19,7 +23,7 @@ final class Unfolding {
     /** Ordinary batches unfold to less, and wait for nobody. */
     private static final int SMALL_BYTES = 1 << 20;
 
-    private static final ReentrantLock LOCK = new ReentrantLock();
+    private static final CpuThreads LARGE = new CpuThreads("large batches", 1, 1 << 16);
 
     private Unfolding() {}
 
@@ -32,12 +36,7 @@ final class Unfolding {
         if (entry.sizeInBytes() <= SMALL_BYTES) {
             return look.get();
         }
-        LOCK.lock();
-        try {
-            return look.get();
-        } finally {
-            LOCK.unlock();
-        }
+        return LARGE.call(List.of("searches"), look);
     }
 
     /**
@@ -53,12 +52,7 @@ final class Unfolding {
         if (small.isPresent()) {
             return look.apply(small.get());
         }
-        LOCK.lock();
-        try {
-            return look.apply(RawRecords.of(batch, MAX_BYTES));
-        } finally {
-            LOCK.unlock();
-        }
+        return LARGE.call(List.of("decompression"), () -> look.apply(RawRecords.of(batch, MAX_BYTES)));
     }
 
     /** Nothing of a damaged batch either, which is found out again. */

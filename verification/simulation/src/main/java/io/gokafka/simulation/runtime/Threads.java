@@ -1,6 +1,8 @@
 package io.gokafka.simulation.runtime;
 
+import io.gokafka.api.security.CpuThreads;
 import io.gokafka.simulation.loader.Replaces;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -9,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Stand-ins for what starts threads, at once or by a timer. Each thread is a virtual thread of the running process. */
 public final class Threads {
@@ -60,6 +63,12 @@ public final class Threads {
         SimulatedProcess.Timer timer = SimulatedProcess.current().after(nanos, task);
         var _ = cancellation.whenComplete((_, _) -> timer.cancel());
         return cancellation;
+    }
+
+    /** CPU work takes no simulated time, so the caller does it. */
+    @Replaces("io.gokafka.api.security.CpuThreads")
+    public static <T> T call(CpuThreads threads, List<?> source, Supplier<T> work) {
+        return work.get();
     }
 
     private static <T> CompletableFuture<T> unlessDone(

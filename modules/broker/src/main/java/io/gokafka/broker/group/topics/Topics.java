@@ -1,11 +1,14 @@
 package io.gokafka.broker.group.topics;
 
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.CpuThreads;
 import io.gokafka.broker.group.state.Member;
 import io.gokafka.broker.group.state.StoredOffset;
 import io.gokafka.broker.group.state.Subscription;
 import io.gokafka.broker.group.state.TopicMark;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -25,6 +28,9 @@ public final class Topics {
 
     /** Patterns remembered; each costs the names that it matches. */
     private static final int MAX_REMEMBERED = 1_000;
+
+    /** A match may take seconds. A coordinator waits for it, and so must not queue behind the requests of other clients. */
+    private static final CpuThreads PATTERNS = new CpuThreads("patterns of topics");
 
     private final TopicView view;
     private final Map<String, SortedSet<String>> matches = new HashMap<>();
@@ -65,9 +71,7 @@ public final class Topics {
 
     /** Throws {@link RequestException} with {@code INVALID_REGULAR_EXPRESSION} when a pattern cannot be matched. */
     public void check(Subscription subscription) {
-        subscription
-                .pattern()
-                .ifPresent(pattern -> TopicPattern.compile(pattern).matching(view.names()));
+        subscription.pattern().ifPresent(pattern -> match(pattern, view.names()));
     }
 
     /** The topics that members want and that exist, with their partition counts. */
@@ -89,11 +93,18 @@ public final class Topics {
         return matches.computeIfAbsent(pattern, p -> matching(p, names));
     }
 
+    private static SortedSet<String> match(String pattern, Set<String> names) {
+        return PATTERNS.call(List.of(), () -> TopicPattern.compile(pattern).matching(names));
+    }
+
     /** A pattern that was good when its member brought it: too many topics by now are a reason to match none of them. */
     private static SortedSet<String> matching(String pattern, Set<String> names) {
         try {
-            return TopicPattern.compile(pattern).matching(names);
+            return match(pattern, names);
         } catch (RequestException e) {
+            if (e.code() != ErrorCode.INVALID_REGULAR_EXPRESSION) {
+                throw e; // no answer is not "no topics"
+            }
             LOG.log(System.Logger.Level.WARNING, "a pattern of topics matches nothing any more: {0}", e.getMessage());
             return new TreeSet<>();
         }

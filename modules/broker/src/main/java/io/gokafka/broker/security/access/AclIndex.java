@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,9 +40,14 @@ final class AclIndex {
 
     private final List<Acl> source;
     private final Map<String, Rules> byUser;
+    private final Set<String> usersWithRights;
 
     AclIndex(List<Acl> acls) {
         source = acls;
+        usersWithRights = acls.stream()
+                .filter(Acl::allows)
+                .map(acl -> acl.principal().substring(Acl.USER.length()))
+                .collect(Collectors.toSet());
         byUser = acls.stream()
                 .collect(Collectors.groupingBy(
                         acl -> acl.principal().substring(Acl.USER.length()),
@@ -51,6 +57,11 @@ final class AclIndex {
     @SuppressWarnings("ReferenceEquality") // the list is the same object until it changes, and may be long
     boolean isOf(List<Acl> acls) {
         return source == acls;
+    }
+
+    /** Whether some rule allows the user something. */
+    boolean allowsAnything(String user) {
+        return usersWithRights.contains(user) || usersWithRights.contains(Acl.ANY);
     }
 
     /** The rule that decides: one that denies, else one that allows, else none. */

@@ -53,13 +53,24 @@ public final class Authorizer implements Rights {
 
     /** Whether a client has no login, and needs none. */
     boolean isUnchecked(RequestContext client) {
-        return mode != SecurityMode.REQUIRED && client.session().equals(Session.ANONYMOUS);
+        return isUnchecked(client.session());
+    }
+
+    private boolean isUnchecked(Session session) {
+        return mode != SecurityMode.REQUIRED && session.equals(Session.ANONYMOUS);
     }
 
     private boolean hasAll(RequestContext client) {
-        return isUnchecked(client)
-                || client.session().isBroker()
-                || isSuper(client.session().user());
+        return hasAll(client.session());
+    }
+
+    private boolean hasAll(Session session) {
+        return isUnchecked(session) || session.isBroker() || isSuper(session.user());
+    }
+
+    @Override
+    public boolean hasAny(Session session) {
+        return hasAll(session) || index().allowsAnything(session.user());
     }
 
     @Override

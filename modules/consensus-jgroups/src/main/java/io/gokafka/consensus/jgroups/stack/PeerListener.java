@@ -1,16 +1,24 @@
 package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.AddressLimit;
+import io.gokafka.api.security.Admission;
+import io.gokafka.api.security.PortGuard;
+import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
+import io.gokafka.api.security.Session;
 import io.gokafka.api.tls.CryptoThreads;
 import io.gokafka.api.tls.TlsSocket;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
 import org.jgroups.util.Util;
 
@@ -20,35 +28,60 @@ import org.jgroups.util.Util;
  */
 final class PeerListener extends TlsSocket.Server {
     private static final System.Logger LOG = System.getLogger(PeerListener.class.getName());
-    private static final int MOST_ENTERING = 128;
+    private static final int MOST_ENTERING = 256;
+
+    /** A broker whose attempt finds the system's queue full tries again only after a second. */
+    private static final int BACKLOG = 1024;
+
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    private final Security security;
-    /** How many connections may wait for their first byte or handshake. A low limit of open files lowers it. */
-    private final int mostEntering = FileDescriptors.share(MOST_ENTERING, 16, 8);
+    private static final Duration SWEEP = Duration.ofSeconds(1);
 
-    private final BlockingQueue<TlsSocket> entering = new LinkedBlockingQueue<>(); // the oldest first
+    /** For the whole handshake. Each read of the handshake has {@link PeerSockets#HANDSHAKE_MILLIS}. */
+    static final Duration LOGIN_TIME = Duration.ofSeconds(10);
+
+    private static final Session BROKER = new Session() {
+        @Override
+        public String user() {
+            return "broker";
+        }
+
+        @Override
+        public boolean isBroker() {
+            return true;
+        }
+    };
+
+    private final Security security;
+    private final PortGuard guard;
     private final BlockingQueue<TlsSocket> admitted = new LinkedBlockingQueue<>(MOST_ENTERING);
 
     PeerListener(Security security) throws IOException {
+        this(security, System::nanoTime);
+    }
+
+    PeerListener(Security security, LongSupplier nanos) throws IOException {
         this.security = security;
+        int strangers = FileDescriptors.share(MOST_ENTERING, 16, 8);
+        PortLimits limits = new PortLimits("raft-addr", 1, strangers, LOGIN_TIME, CryptoThreads.BROKER_HANDSHAKES);
+        guard = new PortGuard(limits, security, AddressLimit.NONE, nanos);
     }
 
     @Override
     public void bind(SocketAddress address, int backlog) throws IOException {
-        super.bind(address, backlog);
+        super.bind(address, Math.max(backlog, BACKLOG));
         Thread.ofPlatform().daemon().name("peer-accept").start(this::acceptAll);
+        Thread.ofVirtual().name("peer-sweep").start(this::sweep);
     }
 
     private void acceptAll() {
         while (!isClosed()) {
             try {
                 TlsSocket socket = super.accept();
-                if (entering.size() >= mostEntering) {
-                    Util.close(entering.poll());
-                }
-                entering.add(socket);
-                Thread.ofVirtual().name("peer-handshake").start(() -> admit(socket));
+                Admission admission = guard.admitStranger(
+                                (InetSocketAddress) socket.getRemoteSocketAddress(), () -> Util.close(socket))
+                        .orElseThrow();
+                Thread.ofVirtual().name("peer-handshake").start(() -> admit(socket, admission));
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.DEBUG, "no peer is accepted for the moment: {0}", e.getMessage());
                 LockSupport.parkNanos(PAUSE.toNanos());
@@ -56,19 +89,27 @@ final class PeerListener extends TlsSocket.Server {
         }
     }
 
-    private void admit(TlsSocket socket) {
-        boolean mayEnter = mayEnter(socket);
-        if (!entering.remove(socket) || !mayEnter || !admitted.offer(socket) || isClosed()) {
+    private void sweep() {
+        while (!isClosed()) {
+            LockSupport.parkNanos(SWEEP.toNanos());
+            guard.closeOverdue();
+        }
+    }
+
+    private void admit(TlsSocket socket, Admission admission) {
+        if (!mayEnter(socket, admission) || !admitted.offer(socket) || isClosed()) {
+            admission.closed();
             Util.close(socket);
         }
     }
 
-    private boolean mayEnter(TlsSocket socket) {
+    /** The guard keeps nothing of a broker's connection, so JGroups need not tell the guard when that connection ends. */
+    private boolean mayEnter(TlsSocket socket, Admission admission) {
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(PeerSockets.HANDSHAKE_MILLIS);
             if (socket.beginsWithTls() && security.tls().isPresent()) {
-                socket.handshake(security.tls().get().acceptBroker(), CryptoThreads.BROKER_HANDSHAKES);
+                socket.handshake(security.tls().get().acceptBroker(), admission);
             } else if (security.isRequired()) {
                 security.refused(
                         socket.remote(),
@@ -76,10 +117,11 @@ final class PeerListener extends TlsSocket.Server {
                 return false;
             }
             socket.setSoTimeout(0);
+            admission.loggedIn(BROKER);
             return true;
         } catch (SSLException e) {
             security.handshakeFailed(socket.remote(), e);
-        } catch (IOException e) {
+        } catch (IOException | RequestException e) {
             LOG.log(System.Logger.Level.DEBUG, "{0} has left: {1}", socket.remote(), e.getMessage());
         }
         return false;
@@ -99,7 +141,7 @@ final class PeerListener extends TlsSocket.Server {
     @Override
     public void close() throws IOException {
         super.close();
-        entering.forEach(Util::close);
+        guard.closeStrangers();
         admitted.forEach(Util::close);
     }
 }

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509TrustManager;
 import org.jgroups.JChannel;
@@ -118,6 +119,30 @@ class SecuredPeersTest {
                         || a.getView().getViewId().getId() != view);
         assertEquals(view, a.getView().getViewId().getId());
         assertFalse(ranOnCarrier.get(), "a certificate was checked on a virtual thread");
+    }
+
+    /** Each byte comes within the time-out of a read, so only the deadline of the whole handshake ends the connection. */
+    @Test
+    void strangerThatSendsSlowlyIsClosedAtItsDeadline() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        try (PeerListener listener =
+                        new PeerListener(security(), () -> nanos.addAndGet(PeerListener.LOGIN_TIME.toNanos()));
+                Socket stranger = new Socket()) {
+            listener.bind(first.toSocketAddress(), 1);
+            stranger.connect(first.toSocketAddress());
+            stranger.getOutputStream().write(new byte[] {Tls.FIRST_BYTE, 3, 3, 0x3f, 0});
+            Await.until("the connection is closed", () -> !takesAByte(stranger));
+            assertTrue(nanos.get() >= 2 * PeerListener.LOGIN_TIME.toNanos(), "it was not the deadline");
+        }
+    }
+
+    private static boolean takesAByte(Socket socket) {
+        try {
+            socket.getOutputStream().write(0);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** Loads the classes of a handshake, which takes a busy machine longer than any limit. */

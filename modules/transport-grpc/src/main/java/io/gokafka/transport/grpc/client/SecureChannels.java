@@ -1,6 +1,9 @@
 package io.gokafka.transport.grpc.client;
 
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.ClientSecurity;
+import io.gokafka.transport.grpc.codec.Failures;
 import io.gokafka.transport.grpc.codec.Headers;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -15,6 +18,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Gives a channel TLS and a login. */
 final class SecureChannels {
@@ -32,13 +36,45 @@ final class SecureChannels {
         security.authorization().ifPresent(header -> builder.intercept(new Authorization(header)));
     }
 
+    /** Fails a call before it is sent. HTTP/2 would refuse a far too long header with words that help nobody. */
+    private static final class RefusedCall<Q, A> extends ClientCall<Q, A> {
+        private final Failure why;
+
+        RefusedCall(Failure why) {
+            this.why = why;
+        }
+
+        @Override
+        public void start(ClientCall.Listener<A> listener, Metadata headers) {
+            Thread.startVirtualThread(() -> listener.onClose(Failures.status(why), Failures.trailers(why)));
+        }
+
+        @Override
+        public void request(int messages) {}
+
+        @Override
+        public void cancel(@Nullable String message, @Nullable Throwable cause) {}
+
+        @Override
+        public void halfClose() {}
+
+        @Override
+        public void sendMessage(Q message) {}
+    }
+
     private record Authorization(Supplier<String> header) implements ClientInterceptor {
         @Override
         public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            String value = header.get();
+            try {
+                Headers.checkAuthorization(value);
+            } catch (RequestException e) {
+                return new RefusedCall<>(e.failure());
+            }
             return new ForwardingClientCall.SimpleForwardingClientCall<>(next.newCall(method, options)) {
                 @Override
                 public void start(ClientCall.Listener<A> listener, Metadata headers) {
-                    headers.put(Headers.AUTHORIZATION, header.get());
+                    headers.put(Headers.AUTHORIZATION, value);
                     super.start(listener, headers);
                 }
             };

@@ -1,10 +1,6 @@
 package io.gokafka.transport.grpc.codec;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
-import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
@@ -20,13 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class AliasingMarshaller<M extends Message> implements PrototypeMarshaller<M> {
     private final PrototypeMarshaller<M> generated;
     private final M prototype;
-    private final Parser<M> parser;
 
-    @SuppressWarnings("unchecked") // a message's parser makes messages of its own class
     AliasingMarshaller(PrototypeMarshaller<M> generated) {
         this.generated = generated;
         this.prototype = Objects.requireNonNull(generated.getMessagePrototype());
-        this.parser = (Parser<M>) prototype.getParserForType();
     }
 
     @Override
@@ -37,17 +30,7 @@ final class AliasingMarshaller<M extends Message> implements PrototypeMarshaller
     @Override
     public M parse(InputStream stream) {
         try {
-            CodedInputStream in =
-                    UnsafeByteOperations.unsafeWrap(allBytes(stream)).newCodedInput();
-            in.enableAliasing(true);
-            M message = parser.parseFrom(in);
-            in.checkLastTagWas(0);
-            return message;
-        } catch (InvalidProtocolBufferException e) {
-            throw Status.INVALID_ARGUMENT
-                    .withDescription(
-                            "this is not a " + prototype.getDescriptorForType().getFullName() + ": " + e.getMessage())
-                    .asRuntimeException();
+            return Methods.parse(prototype, allBytes(stream));
         } catch (IOException e) {
             throw Status.INTERNAL.withDescription(e.getMessage()).withCause(e).asRuntimeException();
         }

@@ -1,7 +1,10 @@
 package io.gokafka.transport.grpc.codec;
 
 import io.gokafka.api.request.BrokerProof;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.PortLimits;
 import io.grpc.Metadata;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,17 @@ public final class Headers {
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private Headers() {}
+
+    /** Throws {@link RequestException} with {@code UNAUTHENTICATED} when the value of {@link #AUTHORIZATION} is too long. */
+    public static void checkAuthorization(String value) {
+        int bytes = value.length() - "Bearer ".length();
+        if (bytes > PortLimits.TOKEN_BYTES) {
+            throw new RequestException(
+                    ErrorCode.UNAUTHENTICATED,
+                    "the login has " + bytes + " bytes; a token may have at most " + PortLimits.TOKEN_BYTES
+                            + " bytes (64 KiB): ask the provider for fewer claims");
+        }
+    }
 
     /** Request headers that say who asks. */
     public static Metadata of(RequestContext sender) {

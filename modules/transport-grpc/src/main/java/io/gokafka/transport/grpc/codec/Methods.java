@@ -1,6 +1,9 @@
 package io.gokafka.transport.grpc.codec;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
 import io.gokafka.transport.grpc.proto.ConsumeRequest;
 import io.gokafka.transport.grpc.proto.ConsumeResponse;
 import io.gokafka.transport.grpc.proto.ListManyOffsetsRequest;
@@ -11,6 +14,7 @@ import io.gokafka.transport.grpc.proto.ProduceStreamResponse;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.Status;
 
 /** The rpcs of the API, with a marshaller that copies the bytes of a message only once. */
 public final class Methods {
@@ -27,6 +31,27 @@ public final class Methods {
             LogGrpc.getListManyOffsetsMethod();
 
     private Methods() {}
+
+    /**
+     * Parses a message, whose {@code bytes} fields then share the array.
+     *
+     * @throws io.grpc.StatusRuntimeException {@code INVALID_ARGUMENT} when the bytes are no message of the prototype's type
+     */
+    @SuppressWarnings("unchecked") // a message's parser makes messages of its own class
+    public static <M extends Message> M parse(M prototype, byte[] bytes) {
+        try {
+            CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+            in.enableAliasing(true);
+            M message = (M) prototype.getParserForType().parseFrom(in);
+            in.checkLastTagWas(0);
+            return message;
+        } catch (InvalidProtocolBufferException e) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription(
+                            "this is not a " + prototype.getDescriptorForType().getFullName() + ": " + e.getMessage())
+                    .asRuntimeException();
+        }
+    }
 
     static <Q extends Message, A extends Message> MethodDescriptor<Q, A> aliasing(MethodDescriptor<Q, A> generated) {
         return generated.toBuilder(

@@ -1,34 +1,49 @@
 package io.gokafka.transport.grpc.server;
 
-import io.gokafka.api.security.AddressLimit;
+import io.gokafka.api.security.Admission;
+import io.gokafka.api.security.PortGuard;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
-/** A listening socket that closes what goes beyond a number of connections, before anything is read from it. */
+/** A listening socket that takes its connections through a {@link PortGuard}, before anything is read from them. */
 final class BoundedAcceptor extends NioServerSocketChannel {
     private static final System.Logger LOG = System.getLogger(BoundedAcceptor.class.getName());
 
     private static final int PAUSE_MILLIS = 100;
 
-    private final int limit;
-    private final AddressLimit byAddress;
-    private final Supplier<ProtocolSwitch> first;
-    private final AtomicInteger open = new AtomicInteger();
+    private static final int SWEEP_SECONDS = 1;
+
+    private final PortGuard guard;
+    private final boolean hasLogins;
+    private final Function<GuardedConnection, ProtocolSwitch> first;
     private boolean full; // says so once each time; only the accepting thread looks at it
     private boolean failed; // the same
 
-    /** An acceptor that puts a handler into each connection before any other. */
-    BoundedAcceptor(int limit, AddressLimit byAddress, Supplier<ProtocolSwitch> first) {
-        this.byAddress = byAddress;
-        this.limit = limit;
+    /**
+     * An acceptor that puts two handlers into each connection before any other.
+     *
+     * @param hasLogins whether clients can log in at all
+     */
+    BoundedAcceptor(PortGuard guard, boolean hasLogins, Function<GuardedConnection, ProtocolSwitch> first) {
+        this.guard = guard;
+        this.hasLogins = hasLogins;
         this.first = first;
+    }
+
+    /** The sweeps end with the listener's threads. */
+    @Override
+    protected void doBind(SocketAddress address) throws Exception {
+        super.doBind(address);
+        var _ = eventLoop().scheduleWithFixedDelay(guard::closeOverdue, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
@@ -37,24 +52,40 @@ final class BoundedAcceptor extends NioServerSocketChannel {
         int result = accept(accepted);
         for (int i = accepted.size() - 1; i >= before; i--) {
             Channel connection = (Channel) accepted.get(i);
-            Optional<Runnable> counted =
-                    open.get() < limit && connection.remoteAddress() instanceof InetSocketAddress from
-                            ? byAddress.admit(from.getAddress())
-                            : Optional.empty();
-            if (counted.isPresent()) {
-                open.incrementAndGet();
+            if (admit(connection)) {
                 full = false;
-                connection.closeFuture().addListener(_ -> {
-                    open.decrementAndGet();
-                    counted.get().run();
-                });
-                connection.pipeline().addLast(first.get());
             } else {
                 accepted.remove(i);
                 refuse(connection);
             }
         }
         return result;
+    }
+
+    private boolean admit(Channel connection) {
+        if (!(connection.remoteAddress() instanceof InetSocketAddress from)) {
+            return false;
+        }
+        // A connection can be closed only once it has an event loop, and a flood may evict it before that.
+        CompletableFuture<ChannelHandlerContext> registered = new CompletableFuture<>();
+        Runnable close = () -> {
+            var _ = registered.thenAccept(BoundedAcceptor::closeSoon);
+        };
+        Optional<Admission> admission =
+                hasLogins ? guard.admitStranger(from, close) : guard.admitAnonymous(from, close);
+        admission.ifPresent(place -> {
+            connection.closeFuture().addListener(_ -> place.closed());
+            GuardedConnection guarded = new GuardedConnection(connection, place, registered);
+            connection.pipeline().addLast(guarded, first.apply(guarded));
+        });
+        return admission.isPresent();
+    }
+
+    /** Not at once: the connection's other handlers may still be being added. */
+    private static void closeSoon(ChannelHandlerContext context) {
+        context.executor().execute(() -> {
+            var _ = context.close();
+        });
     }
 
     /** Netty itself would log a stack trace each second while the process has no file descriptors left. */
@@ -82,12 +113,11 @@ final class BoundedAcceptor extends NioServerSocketChannel {
 
     private void refuse(Channel connection) {
         connection.unsafe().closeForcibly();
-        if (!full && open.get() >= limit) {
+        if (!full && guard.isFull()) {
             full = true;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "connections are refused: there are {0}, see grpc-max-connections",
-                    limit);
+                    "connections are refused: there are as many as grpc-max-connections allows");
         }
     }
 }

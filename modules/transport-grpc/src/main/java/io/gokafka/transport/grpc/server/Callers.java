@@ -5,6 +5,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
 import io.gokafka.transport.grpc.codec.Failures;
@@ -41,23 +42,37 @@ final class Callers implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         @Nullable SocketAddress remote = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        @Nullable ConnectionLogin login = call.getAttributes().get(Handshakes.LOGIN);
+        Optional<Admission> admission = Optional.ofNullable(login).map(ConnectionLogin::admission);
+        Optional<Admission> withoutRights;
         RequestContext caller;
         try {
-            Session session = session(
-                    call.getAttributes().get(Handshakes.LOGIN), headers.get(Headers.AUTHORIZATION), text(remote));
+            Session session = session(login, headers.get(Headers.AUTHORIZATION), text(remote));
+            withoutRights = admission.filter(Admission::isWithoutRights);
+            if (withoutRights.isPresent()) {
+                CallsWithoutRights.awaitTurn(withoutRights.get());
+            }
             caller = new RequestContext(Headers.clientId(headers), text(remote)).with(session);
         } catch (RequestException | InterruptedException e) {
             Failure failure = Answers.failure(e);
             call.close(Failures.status(failure), Failures.trailers(failure));
+            if (login != null) {
+                login.refused();
+            }
             return new ServerCall.Listener<>() {};
         }
+        CurrentCall.get().begin(call, admission);
         Context context = AnswerPace.in(Context.current().withValue(CALLER, caller), call.getAttributes());
-        return Contexts.interceptCall(context, call, headers, next);
+        ServerCall.Listener<Q> listener = Contexts.interceptCall(context, call, headers, next);
+        return withoutRights.isPresent() ? new CallsWithoutRights<>(listener, withoutRights.get()) : listener;
     }
 
     /** A password that came without TLS is not looked at. */
     private Session session(@Nullable ConnectionLogin login, @Nullable String authorization, String remote)
             throws InterruptedException {
+        if (authorization != null) {
+            Headers.checkAuthorization(authorization);
+        }
         Optional<Session> session = login == null ? Optional.empty() : login.of(authorization);
         if (session.isEmpty() && security.isRequired()) {
             security.refused(remote, "it called grpc-addr without a login");

@@ -1,7 +1,9 @@
 package io.gokafka.transport.grpc.server;
 
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.Security;
-import io.gokafka.api.tls.CryptoThreads;
+import io.gokafka.api.security.Session;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
@@ -25,6 +27,8 @@ final class Handshakes extends ServerTransportFilter {
     /** The attribute of an encrypted connection. */
     static final Attributes.Key<ConnectionLogin> LOGIN = Attributes.Key.create("gokafka-login");
 
+    private static final System.Logger LOG = System.getLogger(Handshakes.class.getName());
+
     private record Ends(
             @Nullable SocketAddress local, @Nullable SocketAddress remote) {}
 
@@ -42,22 +46,39 @@ final class Handshakes extends ServerTransportFilter {
     }
 
     /** Adds TLS to a connection's pipeline, and gRPC behind it when the handshake has succeeded. */
-    void begin(Channel channel, ChannelHandler grpc) {
+    void begin(Channel channel, GuardedConnection connection, ChannelHandler grpc) {
         SSLEngine engine = security.tls().orElseThrow().acceptClient();
         engine.setWantClientAuth(true);
         engine.setHandshakeApplicationProtocolSelector((_, offered) -> offered.contains("h2") ? "h2" : "");
-        SslHandler tls = new SslHandler(engine, CryptoThreads.CLIENT_HANDSHAKES);
+        SslHandler tls = new SslHandler(engine, connection.admission().handshakes());
+        tls.setHandshakeTimeoutMillis(0); // the guard has the deadline
         ChannelHandler quiet = new Quiet();
         String remote = Callers.text(channel.remoteAddress());
         tls.handshakeFuture().addListener(done -> {
             if (done.isSuccess()) {
-                remember(channel, new ConnectionLogin(security.logins().orElseThrow(), engine.getSession(), remote));
+                remember(
+                        channel, new ConnectionLogin(security.logins().orElseThrow(), engine.getSession(), connection));
                 channel.pipeline().remove(quiet).addLast(grpc);
+                enter(connection);
             } else if (done.cause() instanceof SSLException) {
                 security.handshakeFailed(remote, done.cause());
             }
         });
         channel.pipeline().addLast(tls, quiet);
+    }
+
+    /** Until security is required, a client needs no login, and its idle connection may stay. */
+    private void enter(GuardedConnection connection) {
+        Admission admission = connection.admission();
+        admission.handshakeDone();
+        try {
+            if (!security.isRequired()) {
+                connection.loggedIn(Session.ANONYMOUS);
+            }
+        } catch (RequestException e) {
+            // A broker or another user may still get a place by its login.
+            LOG.log(System.Logger.Level.DEBUG, "{0} has no place yet: {1}", admission.remote(), e.getMessage());
+        }
     }
 
     private void remember(Channel channel, ConnectionLogin login) {

@@ -3,6 +3,8 @@ package io.gokafka.transport.grpc.server;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.security.PortGuard;
+import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.api.transport.TransportException;
@@ -16,8 +18,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Builds and binds the HTTP/2 server, with its limits. */
 final class Listening {
-    /** HTTP/2 headers of a call, which are read before anything else. */
-    private static final int MAX_HEADERS = 8 << 10;
+    /** HTTP/2 headers of a call, which are read before anything else. A token that is somewhat too long still gets a clear refusal. */
+    private static final int MAX_HEADERS = PortLimits.TOKEN_BYTES + (32 << 10);
+
+    /** The same where nobody logs in. */
+    private static final int MAX_HEADERS_WITHOUT_LOGINS = 8 << 10;
 
     /** Time for a connection to prove that it speaks HTTP/2. */
     private static final int HANDSHAKE_SECONDS = 10;
@@ -48,13 +53,17 @@ final class Listening {
         Handshakes handshakes = new Handshakes(security);
         KafkaListener kafka =
                 KafkaListener.of(context.settings(), settings.address(), Math.max(1, connections / 2), security);
+        PortGuard guard = new PortGuard(
+                PortLimits.forClients("grpc-addr", connections), security, security.connections(), System::nanoTime);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(threads.accepting())
                 .workerEventLoopGroup(threads.reading())
                 .channelFactory(() -> new BoundedAcceptor(
-                        connections,
-                        security.connections(),
-                        () -> new ProtocolSwitch(kafka, handshakes, HANDSHAKE_SECONDS)))
+                        guard,
+                        security.tls().isPresent(),
+                        connection -> new ProtocolSwitch(kafka, handshakes, connection, HANDSHAKE_SECONDS)))
+                .maxInboundMetadataSize(security.tls().isPresent() ? MAX_HEADERS : MAX_HEADERS_WITHOUT_LOGINS)
+                .addStreamTracerFactory(new CurrentCall.ForEachCall())
                 .withChildOption(ChannelOption.TCP_NODELAY, true)
                 .executor(threads.calls())
                 .addTransportFilter(new AnswerPace.Filter())
@@ -71,7 +80,6 @@ final class Listening {
 
     private static void limit(NettyServerBuilder builder, ServerSettings settings, Limits limits) {
         builder.maxInboundMessageSize(limits.maxRequestBytes())
-                .maxInboundMetadataSize(MAX_HEADERS)
                 .maxConcurrentCallsPerConnection(settings.maxCallsPerConnection())
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)

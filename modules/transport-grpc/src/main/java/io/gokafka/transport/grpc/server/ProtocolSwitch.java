@@ -2,6 +2,8 @@ package io.gokafka.transport.grpc.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Session;
 import io.gokafka.api.security.Tls;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.netty.buffer.ByteBuf;
@@ -28,13 +30,15 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
 
     private final KafkaListener kafka;
     private final Handshakes handshakes;
+    private final GuardedConnection connection;
     private final int patienceSeconds;
     private @Nullable ChannelHandler grpc;
     private @Nullable Future<?> silence;
     private boolean isRefused;
 
-    /** To be put into the pipeline of a connection that is not registered yet, as its first handler. */
-    ProtocolSwitch(KafkaListener kafka, Handshakes handshakes, int patienceSeconds) {
+    /** To be put into the pipeline of a connection that is not registered yet, right behind its guard. */
+    ProtocolSwitch(KafkaListener kafka, Handshakes handshakes, GuardedConnection connection, int patienceSeconds) {
+        this.connection = connection;
         this.handshakes = handshakes;
         this.kafka = kafka;
         this.patienceSeconds = patienceSeconds;
@@ -57,8 +61,10 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
         if (isRefused) {
             bytes.release();
         } else if (first == Tls.FIRST_BYTE && handshakes.security().tls().isPresent()) {
-            handshakes.begin(context.channel(), Objects.requireNonNull(grpc));
+            handshakes.begin(context.channel(), connection, Objects.requireNonNull(grpc));
             pass(context, bytes);
+        } else if (!handshakes.security().isRequired() && !enterAnonymously()) {
+            bytes.release();
         } else if (first == 0) {
             end(context);
             kafka.serve(context.channel(), bytes);
@@ -68,6 +74,19 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
         } else {
             context.pipeline().addLast(grpc);
             pass(context, bytes);
+        }
+    }
+
+    /** Whether the port has a place for a client without TLS. */
+    private boolean enterAnonymously() {
+        try {
+            if (connection.admission().isStranger()) {
+                connection.loggedIn(Session.ANONYMOUS);
+            }
+            return true;
+        } catch (RequestException e) {
+            connection.admission().expel(e.getMessage() + "; see grpc-max-connections");
+            return false;
         }
     }
 

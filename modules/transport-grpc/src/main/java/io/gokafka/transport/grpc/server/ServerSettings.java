@@ -43,7 +43,7 @@ public record ServerSettings(
             1000,
             1,
             1_000_000,
-            "Connections at a time; further ones are closed at once. Fewer when the process may not open enough files (ulimit -n).");
+            "Connections of users at a time; further ones are refused. Fewer when the process may not open enough files (ulimit -n).");
 
     private static final ConfigKey<Integer> MAX_CALLS = ConfigKey.integer(
             "grpc-max-calls-per-connection",

@@ -43,18 +43,20 @@ final class Services {
     private List<ServerMethodDefinition<?, ?>> methods() {
         List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
         Mappings.ALL.forEach(mapping -> methods.add(unary(mapping)));
-        methods.add(
-                ServerMethodDefinition.create(Methods.PRODUCE_STREAM, new ProduceStreamHandler(broker, limits, drain)));
         methods.add(ServerMethodDefinition.create(
-                Methods.CONSUME, ServerCalls.asyncServerStreamingCall(new ConsumeHandler(broker, limits, drain))));
+                BoundedMarshaller.of(Methods.PRODUCE_STREAM), new ProduceStreamHandler(broker, limits, drain)));
         methods.add(ServerMethodDefinition.create(
-                Methods.LIST_MANY_OFFSETS, ServerCalls.asyncUnaryCall(new ManyOffsetsHandler(broker, drain))));
+                BoundedMarshaller.of(Methods.CONSUME),
+                ServerCalls.asyncServerStreamingCall(new ConsumeHandler(broker, limits, drain))));
+        methods.add(ServerMethodDefinition.create(
+                BoundedMarshaller.of(Methods.LIST_MANY_OFFSETS),
+                ServerCalls.asyncUnaryCall(new ManyOffsetsHandler(broker, drain))));
         return methods;
     }
 
     private <T extends Request<R>, R extends Response, Q extends Message, A extends Message>
             ServerMethodDefinition<Q, A> unary(Mapping<T, R, Q, A> mapping) {
-        MethodDescriptor<Q, A> method = mapping.method();
+        MethodDescriptor<Q, A> method = BoundedMarshaller.of(mapping.method());
         ServerCallHandler<Q, A> handler =
                 ServerCalls.asyncUnaryCall(new UnaryHandler<>(mapping, broker, limits, drain));
         return ServerMethodDefinition.create(method, handler);

@@ -3,14 +3,17 @@ package io.gokafka.transport.grpc.server;
 import com.google.protobuf.Message;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.security.CpuThreads;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.gokafka.transport.grpc.codec.Mapping;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -45,7 +48,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
             if (drain.hasBegun()) {
                 throw Drain.FAILURE.toException();
             }
-            carryOut(read(message), call);
+            carryOut(message, call);
         } catch (InterruptedException | RuntimeException e) {
             call.onError(Failures.toStatus(Answers.failure(e)));
         }
@@ -65,8 +68,12 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
         }
     }
 
-    private void carryOut(T request, ServerCallStreamObserver<A> call) throws InterruptedException {
-        CompletableFuture<R> answer = broker.submit(limited(request), Callers.current());
+    private void carryOut(Q message, ServerCallStreamObserver<A> call) throws InterruptedException {
+        RequestContext caller = Callers.current();
+        T request = CurrentCall.get().isCostly()
+                ? CpuThreads.REQUESTS.call(List.of(caller.session().user()), () -> read(message))
+                : read(message);
+        CompletableFuture<R> answer = broker.submit(limited(request), caller);
         Runnable giveUp = () -> answer.cancel(true);
         Context.CancellationListener gone = _ -> giveUp.run();
         Context context = Context.current();

@@ -3,7 +3,10 @@ package io.gokafka.transport.kafka.cluster;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.CpuThreads;
+import io.gokafka.api.security.PortLimits;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.AuthorizedOperations;
@@ -75,7 +78,9 @@ final class MetadataApi implements Api<MetadataRequestData> {
         return Answers.map(
                 requests.submit(question, call.context()),
                 metadata -> {
-                    MetadataResponseData response = response(request, metadata, call);
+                    MetadataResponseData response = topics.size() > PortLimits.CHEAP_PARTS
+                            ? largeResponse(request, metadata, call)
+                            : response(request, metadata, call);
                     if (isBetterAskedElsewhere(response, metadata, call)) {
                         call.hangUp().run();
                     }
@@ -123,6 +128,17 @@ final class MetadataApi implements Api<MetadataRequestData> {
                 .map(topic -> Uuids.of(topic.topicId()))
                 .distinct()
                 .toList();
+    }
+
+    /** Names with equal hash codes make a response slower by the square of their number. The request's own thread waits here. */
+    private static MetadataResponseData largeResponse(
+            MetadataRequestData request, Metadata.Result metadata, Call call) {
+        try {
+            return CpuThreads.REQUESTS.call(
+                    List.of(call.context().session().user()), () -> response(request, metadata, call));
+        } catch (RequestException e) {
+            throw new ConnectionEndException(String.valueOf(e.getMessage()));
+        }
     }
 
     private static MetadataResponseData response(MetadataRequestData request, Metadata.Result metadata, Call call) {

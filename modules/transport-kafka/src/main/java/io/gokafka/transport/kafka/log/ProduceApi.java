@@ -30,6 +30,9 @@ final class ProduceApi implements Api<ProduceRequestData> {
     /** From then on topics are named by their ids (KIP-516). */
     private static final short IDS_SINCE = 13;
 
+    /** Refused partitions never make the connection's thread wait, so a request with very many would keep a carrier from Raft. */
+    private static final int PARTITIONS_BETWEEN_YIELDS = 256;
+
     private final Requests requests;
     private final TopicDirectory topics;
 
@@ -64,6 +67,7 @@ final class ProduceApi implements Api<ProduceRequestData> {
     }
 
     @Override
+    @SuppressWarnings("ThreadPriorityCheck") // a virtual thread that yields gives its carrier to the next one
     public CompletableFuture<ProduceResponseData> answer(ProduceRequestData request, Call call) {
         ProduceResponseData result = new ProduceResponseData();
         List<ProduceOutcome> outcomes = new ArrayList<>();
@@ -78,6 +82,9 @@ final class ProduceApi implements Api<ProduceRequestData> {
                 CompletableFuture<Produce.Result> appended =
                         knowsTopics ? append(request, topic, known, partition, call) : notOpen();
                 outcomes.add(new ProduceOutcome(response, name, partition.index(), appended));
+                if (outcomes.size() % PARTITIONS_BETWEEN_YIELDS == 0) {
+                    Thread.yield();
+                }
             }
         }
         CompletableFuture<ProduceResponseData> answer = ProduceAnswer.of(result, outcomes, call, requests);

@@ -1,5 +1,7 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.CpuThreads;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
 import io.gokafka.transport.kafka.api.SliceRecords;
 import java.io.IOException;
@@ -7,12 +9,14 @@ import java.lang.System.Logger.Level;
 import java.nio.channels.GatheringByteChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class AnswerWriter {
     private static final System.Logger LOG = System.getLogger(AnswerWriter.class.getName());
+
+    /** A request that counts for so much memory has thousands of parts, and so has its answer. */
+    private static final int COSTLY_MEMORY = 1 << 20;
 
     /** What is to be sent; empty behind the last. */
     private final Queue<Optional<PendingAnswer>> queue = new ConcurrentLinkedQueue<>();
@@ -145,7 +152,7 @@ final class AnswerWriter {
         try {
             if (pending.isSent()) {
                 pending.beforeSending().accept(answer);
-                sender.send(EncodedAnswer.of(pending, answer));
+                sender.send(encoded(pending, answer));
             }
         } finally {
             SliceRecords.closeAll(answer);
@@ -153,6 +160,18 @@ final class AnswerWriter {
         if (pending.isLast().getAsBoolean()) {
             flush();
             throw new ConnectionEndException("its last answer is sent");
+        }
+    }
+
+    private static EncodedAnswer encoded(PendingAnswer pending, ApiMessage answer) throws IOException {
+        boolean isOfRecords = answer.apiKey() == ApiKeys.PRODUCE.id || answer.apiKey() == ApiKeys.FETCH.id;
+        if (isOfRecords || pending.memory().bytes() < COSTLY_MEMORY) {
+            return EncodedAnswer.of(pending, answer);
+        }
+        try {
+            return CpuThreads.REQUESTS.call(List.of(), () -> EncodedAnswer.of(pending, answer));
+        } catch (RequestException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 

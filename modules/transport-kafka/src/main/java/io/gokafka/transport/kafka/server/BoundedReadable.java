@@ -1,11 +1,15 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.security.PortLimits;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Readable;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
- * Reads a large request, and gives up when its parts would take more memory as objects than is allowed: some bytes become a hundred.
+ * Reads a request, and gives up when the request has too many parts, or when its parts would take too much memory as objects. A part is an
+ * element of a list, or a tagged field that is not known.
  *
  * <p>For one thread.
  */
@@ -21,10 +25,20 @@ final class BoundedReadable implements Readable {
 
     private final ByteBufferAccessor bytes;
     private final long allowed;
+    private final int mostParts;
     private long left;
+    private long parts;
+
+    /** The last number that was read, as the length of a list. */
+    private int length;
 
     /** @param allowed memory of all objects, roughly */
     BoundedReadable(ByteBuffer bytes, long allowed) {
+        this(bytes, allowed, PortLimits.PARTS);
+    }
+
+    BoundedReadable(ByteBuffer bytes, long allowed, int mostParts) {
+        this.mostParts = mostParts;
         this.bytes = new ByteBufferAccessor(bytes);
         this.allowed = allowed;
         left = allowed;
@@ -36,6 +50,24 @@ final class BoundedReadable implements Readable {
             throw new BadRequestException(
                     "a request whose parts take more than " + allowed + " bytes of memory: send several smaller ones");
         }
+    }
+
+    private void count(int more) {
+        parts += more;
+        if (hasTooManyParts()) {
+            throw new BadRequestException("a request with more than " + mostParts
+                    + " topics, partitions, groups or other parts: send several smaller ones");
+        }
+    }
+
+    boolean hasTooManyParts() {
+        return parts > mostParts;
+    }
+
+    @Override
+    public List<RawTaggedField> readUnknownTaggedField(List<RawTaggedField> unknowns, int tag, int size) {
+        count(1);
+        return Readable.super.readUnknownTaggedField(unknowns, tag, size);
     }
 
     @Override
@@ -53,7 +85,8 @@ final class BoundedReadable implements Readable {
     @Override
     public int readInt() {
         take(VALUE);
-        return bytes.readInt();
+        length = bytes.readInt();
+        return length;
     }
 
     @Override
@@ -71,7 +104,9 @@ final class BoundedReadable implements Readable {
     @Override
     public int readUnsignedVarint() {
         take(VALUE);
-        return bytes.readUnsignedVarint();
+        int value = bytes.readUnsignedVarint();
+        length = value - 1; // 0 stands for null
+        return value;
     }
 
     @Override
@@ -87,21 +122,25 @@ final class BoundedReadable implements Readable {
     }
 
     @Override
-    public byte[] readArray(int length) {
-        take((long) ARRAY + Math.max(0, length));
-        return bytes.readArray(length);
+    public byte[] readArray(int size) {
+        take((long) ARRAY + Math.max(0, size));
+        return bytes.readArray(size);
     }
 
     /** Shares the bytes of the request. */
     @Override
-    public ByteBuffer readByteBuffer(int length) {
+    public ByteBuffer readByteBuffer(int size) {
         take(ARRAY);
-        return bytes.readByteBuffer(length);
+        return bytes.readByteBuffer(size);
     }
 
-    /** The generated classes make no list of more elements than this, and make it before they read the first one. */
+    /** The generated classes ask this right after they have read the length of a list, and refuse a longer list. */
     @Override
     public int remaining() {
+        if (length > 0 && length <= bytes.remaining()) {
+            count(length);
+        }
+        length = 0;
         return (int) Math.min(bytes.remaining(), left / ELEMENT);
     }
 

@@ -1,6 +1,8 @@
 package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Admission;
+import io.gokafka.api.security.PortLimits;
 import io.gokafka.transport.kafka.api.Login;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -8,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,7 +31,12 @@ final class Connection {
     /** A fetch of some thousand partitions. */
     private static final int SMALL_POLL = 1 << 20;
 
+    /** A user without rights whose answer stays unread for so many sweeps loses the connection, as the answer takes memory. */
+    private static final int SWEEPS_TO_READ = 5;
+
     private final SocketChannel channel;
+    private final Admission admission;
+    private final ConnectionLimits limits;
     private final Link link;
     private final Throttle throttle;
     private final String remote;
@@ -47,6 +55,7 @@ final class Connection {
     private final Thread writer;
     private volatile boolean draining;
     private boolean isKafkaClient; // the reader's
+    private int sweepsWhileWriting; // the sweeper's
 
     /** What is given up when the client has gone; nothing once it is answered, as answers are large and connections idle for long. */
     private final AtomicReference<@Nullable PendingAnswer> longPoll = new AtomicReference<>();
@@ -54,15 +63,17 @@ final class Connection {
     /** @param onEnd is told once, when the connection is closed and its threads are done */
     Connection(
             SocketChannel channel,
-            String remote,
+            Admission admission,
             Entrance entrance,
             ConnectionLimits limits,
             Consumer<Connection> onEnd) {
         this.channel = channel;
-        this.remote = remote;
+        this.admission = admission;
+        this.limits = limits;
+        remote = admission.remote();
         this.strangers = limits.strangers();
         this.signpost = limits.signpost();
-        link = new Link(channel, remote, entrance, limits.nanos());
+        link = new Link(channel, admission, entrance);
         throttle = new Throttle(entrance.security().quotas(), limits.nanos());
         dispatcher = new Dispatcher(entrance.endpoint(), entrance.security().rights(), throttle);
         this.onEnd = onEnd;
@@ -121,8 +132,48 @@ final class Connection {
             link.limitReceiveBuffer();
         }
         throttle.awaitAllBut(ThrottledProduce.ROUND_TRIP);
-        Frame frame = login.session().isPresent() ? frames.next() : frames.nextBeforeLogin();
-        return frame != null && take(frame, login);
+        if (login.session().isEmpty()) {
+            return takeBeforeLogin(login);
+        }
+        if (!frames.awaitNext()) {
+            return false;
+        }
+        if (admission.isWithoutRights()) {
+            return takeWithoutRights(login);
+        }
+        Frame frame = frames.next(limits.memory());
+        return frame != null && take(frame, login, false);
+    }
+
+    private boolean takeBeforeLogin(Login login) throws IOException, InterruptedException {
+        try {
+            Frame frame = frames.nextBeforeLogin();
+            return frame != null && take(frame, login, false);
+        } catch (LargeLoginException e) {
+            lane.enter(false); // behind the answer to the handshake
+            try {
+                link.refuse(e);
+            } finally {
+                lane.leave();
+            }
+            return false;
+        }
+    }
+
+    /** The request waits for its turn before it takes memory. */
+    private boolean takeWithoutRights(Login login) throws IOException, InterruptedException {
+        int size = frames.nextSize();
+        if (size > PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS) {
+            link.refused("a request of " + size + " bytes: a user without any right may send "
+                    + PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS + "; give rights by 'gokafka acls allow'");
+            return false;
+        }
+        Duration wait = admission.reserve(Math.max(0, size));
+        if (wait.isPositive()) {
+            Thread.sleep(wait);
+        }
+        Frame frame = channel.isOpen() ? frames.next(limits.memoryWithoutRights()) : null;
+        return frame != null && take(frame, login, true);
     }
 
     private boolean takeBare(Login login) throws IOException, InterruptedException {
@@ -134,7 +185,9 @@ final class Connection {
         try {
             byte[] bytes = new byte[message.remaining()];
             message.get(bytes);
-            link.answerBare(login.step(bytes));
+            byte[] answer = login.step(bytes);
+            link.noteLogin();
+            link.answerBare(answer);
             return true;
         } finally {
             lane.leave();
@@ -142,7 +195,7 @@ final class Connection {
     }
 
     /** Whether the client may go on. */
-    private boolean take(Frame frame, Login login) throws InterruptedException {
+    private boolean take(Frame frame, Login login, boolean isWithoutRights) throws InterruptedException {
         boolean handedOver = false;
         boolean entered = false;
         try {
@@ -158,8 +211,13 @@ final class Connection {
                 link.refused(objection.get());
                 return false;
             }
-            PendingAnswer pending =
-                    dispatcher.dispatch(frame, remote, login, isThrottledProduce ? throttledProduce : null);
+            ThrottledProduce throttled = isThrottledProduce ? throttledProduce : null;
+            PendingAnswer pending = isWithoutRights
+                    ? dispatchAndCharge(frame, login, throttled)
+                    : dispatcher.dispatch(frame, remote, login, throttled);
+            if (admission.isStranger()) {
+                link.noteLogin();
+            }
             if (frame.api().givesMemoryBack() || isIdle(frame)) {
                 frame.memory().close();
             }
@@ -179,6 +237,20 @@ final class Connection {
             giveUpLongPoll();
         }
         return true;
+    }
+
+    /** The wait of a long poll is no work. */
+    private PendingAnswer dispatchAndCharge(Frame frame, Login login, @Nullable ThrottledProduce throttled)
+            throws InterruptedException {
+        Runnable charge = admission.beginWork(frame.bytes().limit());
+        CompletableFuture<?> work = CompletableFuture.completedFuture(true);
+        try {
+            PendingAnswer pending = dispatcher.dispatch(frame, remote, login, throttled);
+            work = pending.isLongPoll() ? work : pending.answer();
+            return pending;
+        } finally {
+            var _ = work.whenComplete((_, _) -> charge.run());
+        }
     }
 
     /** What waits for something to happen must not take the memory that makes it happen. */
@@ -251,13 +323,8 @@ final class Connection {
         link.close();
     }
 
-    /** See {@link Link#isEntering}. */
-    boolean isEntering() {
-        return link.isEntering();
-    }
-
     /** Logs why the client may not stay, and ends at once. */
-    void expel(String why) {
+    private void expel(String why) {
         link.refused(why);
         cutOff();
     }
@@ -267,6 +334,10 @@ final class Connection {
         link.objection().ifPresent(this::expel);
         if (!draining && link.login().filter(newLogin::isDue).isPresent()) {
             drain();
+        }
+        sweepsWhileWriting = progress.isWriting() ? sweepsWhileWriting + 1 : 0;
+        if (sweepsWhileWriting > SWEEPS_TO_READ && admission.isWithoutRights()) {
+            expel("it has no rights, and does not read its answers");
         }
         if (progress.isStale(idleTimeout)) {
             LOG.log(Level.DEBUG, "connection of {0} is closed: nothing went over it for too long", remote);

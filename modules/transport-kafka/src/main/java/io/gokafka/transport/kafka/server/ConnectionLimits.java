@@ -7,9 +7,15 @@ import java.util.function.LongSupplier;
  *
  * @param frames how large a request may be
  * @param memory of requests in progress
+ * @param memoryWithoutRights the same for users who have no right at all, so that their requests keep no other request waiting
  * @param strangers says why connections were closed
  * @param signpost answers clients of other protocols
  * @param nanos as {@link System#nanoTime}
  */
 record ConnectionLimits(
-        FrameLimits frames, MemoryBudget memory, StrangersLog strangers, Signpost signpost, LongSupplier nanos) {}
+        FrameLimits frames,
+        MemoryBudget memory,
+        MemoryBudget memoryWithoutRights,
+        StrangersLog strangers,
+        Signpost signpost,
+        LongSupplier nanos) {}

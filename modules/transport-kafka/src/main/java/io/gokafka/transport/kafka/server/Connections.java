@@ -1,103 +1,98 @@
 package io.gokafka.transport.kafka.server;
 
-import io.gokafka.api.HostPort;
+import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.security.Admission;
+import io.gokafka.api.security.PortGuard;
+import io.gokafka.api.security.PortLimits;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.tls.CryptoThreads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The open connections of all listeners, up to a number.
+ * The open connections of all listeners, within the limits of one {@link PortGuard}.
  *
  * <p>Safe for use by several threads.
  */
 final class Connections {
     private static final System.Logger LOG = System.getLogger(Connections.class.getName());
 
-    /** Handshakes and logins at a time. Each takes up to 100 KiB, and anybody can begin one. */
-    private static final int MOST_ENTERING = 1024;
+    /** Handshakes and logins at a time. Each takes up to 100 KiB. */
+    private static final int MOST_STRANGERS = 1024;
 
-    private final Deque<Connection> entering = new ArrayDeque<>(); // the oldest first
     private final int most;
     private final ConnectionLimits limits;
+    private final PortGuard guard;
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
     private boolean full; // says so once each time
     private volatile boolean closed;
 
-    Connections(int most, ConnectionLimits limits) {
+    Connections(int most, ConnectionLimits limits, Security security) {
         this.most = most;
         this.limits = limits;
+        PortLimits port = new PortLimits(
+                "kafka-addr",
+                most,
+                FileDescriptors.share(MOST_STRANGERS, 16, 8),
+                PortLimits.LOGIN_TIME,
+                CryptoThreads.CLIENT_HANDSHAKES);
+        guard = new PortGuard(port, security, security.connections(), limits.nanos());
     }
 
-    /** Serves a connection, or closes it when there are too many.  */
+    /** Serves a connection, or closes it when there are too many. */
     synchronized void accept(SocketChannel channel, Entrance entrance) throws IOException {
-        if (open.size() >= most || closed) {
-            refuse(channel);
-            return;
-        }
-        full = false;
-        Optional<Runnable> counted =
-                entrance.security().connections().admit(channel.socket().getInetAddress());
-        boolean served = false;
+        CompletableFuture<Connection> served = new CompletableFuture<>();
+        Runnable cutOff = () -> {
+            var _ = served.thenAccept(Connection::cutOff);
+        };
+        Optional<Admission> admission = Optional.empty();
         try {
-            if (counted.isPresent()) {
-                serve(channel, entrance, counted.get());
-                served = true;
+            admission = closed ? Optional.empty() : admit(channel, entrance, cutOff);
+            if (admission.isPresent()) {
+                served.complete(serve(channel, entrance, admission.get()));
             }
         } finally {
-            if (!served) {
-                counted.ifPresent(Runnable::run);
+            if (!served.isDone()) {
+                admission.ifPresent(Admission::closed);
                 channel.close();
             }
         }
     }
 
-    private void serve(SocketChannel channel, Entrance entrance, Runnable onEnd) throws IOException {
+    private Optional<Admission> admit(SocketChannel channel, Entrance entrance, Runnable cutOff) throws IOException {
+        InetSocketAddress remote = (InetSocketAddress) channel.getRemoteAddress();
+        Optional<Admission> admission = entrance.protocol() == Protocol.PLAINTEXT
+                ? guard.admitAnonymous(remote, cutOff)
+                : guard.admitStranger(remote, cutOff);
+        boolean wasFull = full;
+        full = admission.isEmpty() && guard.isFull();
+        if (full && !wasFull) {
+            LOG.log(Level.WARNING, "connections are refused: there are {0}, see kafka-max-connections", most);
+        }
+        return admission;
+    }
+
+    private Connection serve(SocketChannel channel, Entrance entrance, Admission admission) throws IOException {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-        Connection connection = new Connection(channel, remote(channel), entrance, limits, ended -> {
+        Connection connection = new Connection(channel, admission, entrance, limits, ended -> {
             open.remove(ended);
-            onEnd.run();
+            admission.closed();
         });
-        if (connection.isEntering()) {
-            makeRoomToEnter();
-            entering.add(connection);
-        }
         open.add(connection);
         connection.start();
         if (closed) {
             connection.drain();
         }
-    }
-
-    /** The oldest goes, so that strangers who stay silent keep nobody out. */
-    private void makeRoomToEnter() {
-        entering.removeIf(connection -> !connection.isEntering());
-        if (entering.size() >= MOST_ENTERING) {
-            entering.remove().expel("it is the slowest of " + MOST_ENTERING + " clients that are logging in");
-        }
-    }
-
-    private void refuse(SocketChannel channel) throws IOException {
-        channel.close();
-        if (!full && !closed) {
-            full = true;
-            LOG.log(Level.WARNING, "connections are refused: there are {0}, see kafka-max-connections", most);
-        }
-    }
-
-    private static String remote(SocketChannel channel) throws IOException {
-        if (channel.getRemoteAddress() instanceof InetSocketAddress inet) {
-            return new HostPort(inet.getAddress().getHostAddress(), inet.getPort()).toString();
-        }
-        return "unknown";
+        return connection;
     }
 
     /** For tests and status. */
@@ -105,8 +100,9 @@ final class Connections {
         return open.size();
     }
 
-    /** Closes those over which nothing went for too long, and those whose slow requests keep others waiting. */
+    /** Closes connections that are idle or without a login for too long, and those whose slow requests keep others waiting. */
     void closeStale(Duration idleTimeout) {
+        guard.closeOverdue();
         open.forEach(connection -> connection.closeIfStale(idleTimeout));
         if (limits.memory().isWanted()) {
             open.forEach(Connection::cutOffIfSlow);

@@ -2,32 +2,39 @@ package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.CpuThreads;
 import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Session;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Login;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes a request and hands it to its API.
+ * Decodes a request and hands it to its API. A costly request is handled on {@link CpuThreads#REQUESTS}, while the caller waits.
  *
  * <p>Safe for use by several threads.
  */
 final class Dispatcher {
-    /** Smaller requests take little memory, whatever they have in them. */
-    private static final int LARGE = 4 << 20;
-
-    /** What the objects of one large request may take; there is one such at a time. */
-    private static final long MOST_MEMORY = Runtime.getRuntime().maxMemory() / 4;
+    /** These APIs wait for consensus when the client has the right, which a task of {@link CpuThreads} must not do. */
+    private static final Set<ApiKeys> WAITING = EnumSet.of(
+            ApiKeys.PRODUCE,
+            ApiKeys.CREATE_ACLS,
+            ApiKeys.DELETE_ACLS,
+            ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
+            ApiKeys.ALTER_CLIENT_QUOTAS);
 
     private final String endpoint;
     private final Rights rights;
@@ -61,22 +68,24 @@ final class Dispatcher {
             throws InterruptedException {
         ByteBuffer bytes = frame.bytes();
         short version = bytes.getShort(Short.BYTES);
-        RequestHeaderData header = header(api, version, bytes);
+        RequestHeaderData header = Decoder.header(api, version, bytes);
         if (version < api.oldest() || version > api.newest()) {
             return unsupported(api, header, frame);
         }
-        Q body = body(api, version, bytes);
+        Session session = login.session().orElse(Session.ANONYMOUS);
+        boolean hasRights = rights.hasAny(session);
+        Optional<Q> cheap = Decoder.cheapBody(api, version, bytes, hasRights);
+        Q body = cheap.orElseGet(() ->
+                CpuThreads.REQUESTS.call(List.of(session.user()), () -> Decoder.body(api, version, bytes, hasRights)));
         Consumer<ApiMessage> fit = throttled != null && body instanceof ProduceRequestData produce
                 ? throttled.await(produce, version)
                 : null;
         AtomicBoolean isLast = new AtomicBoolean();
-        RequestContext client = new RequestContext(
-                text(header.clientId()),
-                remote,
-                BrokerProof.NONE,
-                login.session().orElse(Session.ANONYMOUS));
+        RequestContext client = new RequestContext(text(header.clientId()), remote, BrokerProof.NONE, session);
         Call call = new Call(version, client, endpoint, () -> isLast.set(true), rights, login);
-        CompletableFuture<? extends ApiMessage> answer = api.answer(body, call);
+        boolean staysHere = cheap.isPresent() || Login.isStep(api.key()) || (hasRights && WAITING.contains(api.key()));
+        CompletableFuture<? extends ApiMessage> answer =
+                staysHere ? api.answer(body, call) : answerOnCpuThreads(api, body, call);
         Consumer<ApiMessage> count = throttle.count(api.key(), version, bytes.limit(), client);
         return new PendingAnswer(
                 header.correlationId(),
@@ -90,28 +99,15 @@ final class Dispatcher {
                 frame.memory());
     }
 
-    private static RequestHeaderData header(Api<?> api, short version, ByteBuffer bytes) {
-        try {
-            return new RequestHeaderData(
-                    new ByteBufferAccessor(bytes), api.key().requestHeaderVersion(version));
-        } catch (RuntimeException e) { // whatever the generated code meets with
-            throw malformed(api, version, e);
-        }
-    }
-
-    @SuppressWarnings("unchecked") // an API names the class of its key
-    private static <Q extends ApiMessage> Q body(Api<Q> api, short version, ByteBuffer bytes) {
-        try {
-            ApiMessage body = api.key().messageType.newRequest();
-            body.read(
-                    bytes.remaining() > LARGE ? new BoundedReadable(bytes, MOST_MEMORY) : new ByteBufferAccessor(bytes),
-                    version);
-            return (Q) body;
-        } catch (BadRequestException e) {
-            throw e;
-        } catch (RuntimeException e) { // whatever the generated code meets with
-            throw malformed(api, version, e);
-        }
+    private static <Q extends ApiMessage> CompletableFuture<? extends ApiMessage> answerOnCpuThreads(
+            Api<Q> api, Q body, Call call) {
+        return CpuThreads.REQUESTS.call(List.of(call.context().session().user()), () -> {
+            try {
+                return api.answer(body, call);
+            } catch (InterruptedException e) {
+                return CompletableFuture.<ApiMessage>failedFuture(e);
+            }
+        });
     }
 
     /** Only who asks for the versions is told that there are others. */
@@ -130,10 +126,6 @@ final class Dispatcher {
                 CompletableFuture.completedFuture(versions.unsupportedVersion()),
                 _ -> {},
                 frame.memory());
-    }
-
-    private static BadRequestException malformed(Api<?> api, short version, RuntimeException cause) {
-        return new BadRequestException("a malformed " + api.key() + " request of version " + version + ": " + cause);
     }
 
     private static String text(@Nullable String clientId) {

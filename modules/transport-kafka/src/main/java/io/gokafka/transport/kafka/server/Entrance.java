@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.tls.TlsChannel;
@@ -19,7 +20,7 @@ import javax.net.ssl.SSLSession;
  */
 record Entrance(String endpoint, Protocol protocol, boolean needsCertificate, Security security) {
     /** TLS over an accepted connection, if the listener has it. Nothing is sent yet. */
-    Optional<TlsChannel> encrypt(SocketChannel channel) {
+    Optional<TlsChannel> encrypt(SocketChannel channel, Admission admission) {
         if (!protocol.hasTls()) {
             return Optional.empty();
         }
@@ -29,7 +30,7 @@ record Entrance(String endpoint, Protocol protocol, boolean needsCertificate, Se
         } else if (protocol == Protocol.SSL) {
             engine.setWantClientAuth(true);
         }
-        return Optional.of(new TlsChannel(channel, engine));
+        return Optional.of(new TlsChannel(channel, engine, admission));
     }
 
     /**

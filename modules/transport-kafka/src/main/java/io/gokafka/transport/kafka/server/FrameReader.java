@@ -1,10 +1,12 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.security.PortLimits;
 import io.gokafka.transport.kafka.api.Api;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,14 +25,17 @@ final class FrameReader {
     /** No read asks for more: the JDK keeps a buffer outside the heap of what was asked for. */
     private static final int LARGEST_READ = 128 << 10;
 
-    /** The largest message before a login. Tokens with many claims have some KiB. */
-    private static final int BEFORE_LOGIN = 32 << 10;
+    /** The largest message before a login. It holds the largest token and a header. */
+    private static final int BEFORE_LOGIN = PortLimits.TOKEN_BYTES + (4 << 10);
+
+    /** The memory for a message before a login grows by this factor as the message arrives. */
+    private static final int GROWTH = 8;
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final ReadableByteChannel channel;
     private final FrameLimits limits;
-    private final MemoryBudget budget;
+    private final MemoryBudget shared;
     private final Progress progress;
     private final Runnable cutOff;
     private final Pace pace = new Pace();
@@ -41,7 +46,7 @@ final class FrameReader {
             ReadableByteChannel channel, FrameLimits limits, MemoryBudget budget, Progress progress, Runnable cutOff) {
         this.channel = channel;
         this.limits = limits;
-        this.budget = budget;
+        this.shared = budget;
         this.progress = progress;
         this.cutOff = cutOff;
     }
@@ -51,31 +56,61 @@ final class FrameReader {
      *
      * @throws BadRequestException when it may not be read
      */
-    @Nullable Frame next() throws IOException, InterruptedException {
+    @Nullable
+    Frame next() throws IOException, InterruptedException {
+        return awaitNext() ? next(shared) : null;
+    }
+
+    /** Waits for the first bytes of the next request. False when the peer has ended. */
+    boolean awaitNext() throws IOException {
         progress.readingRequest(ahead.hasRemaining());
-        if (!fillAhead(Integer.BYTES + Short.BYTES)) {
-            return null;
-        }
+        return fillAhead(Integer.BYTES + Short.BYTES);
+    }
+
+    /** After {@link #awaitNext}: the size that the request claims. */
+    int nextSize() {
+        return ahead.getInt(ahead.position());
+    }
+
+    /** After {@link #awaitNext}: as {@link #next()}, with the memory of the given budget. */
+    @Nullable
+    Frame next(MemoryBudget budget) throws IOException, InterruptedException {
         int size = ahead.getInt();
         Api<?> api = limits.check(size, ahead.getShort(ahead.position()));
         long weight = FrameLimits.weight(api, size);
         if (size > BEGINNING && !(pace.isKnown() && budget.isAtOnce(weight, pace.timeFor(size)))) {
-            return begin(api, size, weight);
+            return begin(api, size, weight, budget);
         }
-        return fill(api, NOTHING, size, take(weight));
+        return fill(api, NOTHING, size, take(budget, weight));
     }
 
     /** As {@link #next}, for a client that has not logged in. It takes no memory from the others. */
-    @Nullable Frame nextBeforeLogin() throws IOException, InterruptedException {
+    @Nullable
+    Frame nextBeforeLogin() throws IOException, InterruptedException {
+        if (fillAhead(Integer.BYTES) && nextSize() > BEFORE_LOGIN) {
+            refuseLargeLogin();
+        }
         ByteBuffer bytes = nextSmall();
         if (bytes == null) {
             return null;
         }
-        return new Frame(limits.check(bytes.limit(), bytes.getShort(0)), bytes, take(0));
+        return new Frame(limits.check(bytes.limit(), bytes.getShort(0)), bytes, take(shared, 0));
+    }
+
+    /** Returns when the request is no SaslAuthenticate. The first bytes of TLS or HTTP claim a size of 16 MiB or more. */
+    private void refuseLargeLogin() throws IOException {
+        if (nextSize() >> 24 == 0 && fillAhead(Integer.BYTES + FrameLimits.LEAST_BYTES)) {
+            ByteBuffer start = ahead.duplicate();
+            int size = start.getInt();
+            if (start.getShort() == ApiKeys.SASL_AUTHENTICATE.id) {
+                throw new LargeLoginException(size, start.getShort(), start.getInt());
+            }
+        }
     }
 
     /** The next message of a login, without its size; null when the peer has ended. */
-    @Nullable ByteBuffer nextSmall() throws IOException {
+    @Nullable
+    ByteBuffer nextSmall() throws IOException {
         if (!fillAhead(Integer.BYTES)) {
             return null;
         }
@@ -84,14 +119,23 @@ final class FrameReader {
             throw new BadRequestException(
                     "a message of " + size + " bytes before a login: allowed are up to " + BEFORE_LOGIN);
         }
-        ByteBuffer bytes = ByteBuffer.allocate(size);
-        return fill(bytes) ? bytes.flip() : null;
+        ByteBuffer bytes = NOTHING;
+        do {
+            int capacity = Math.min(size, Math.max(AHEAD, bytes.capacity() * GROWTH));
+            bytes = ByteBuffer.allocate(capacity).put(bytes);
+            if (!fill(bytes)) {
+                return null;
+            }
+            bytes.flip();
+        } while (bytes.limit() < size);
+        return bytes;
     }
 
     /** The first bytes tell whether the whole comes at once, or is to wait for its turn. */
-    private @Nullable Frame begin(Api<?> api, int size, long weight) throws IOException, InterruptedException {
+    private @Nullable Frame begin(Api<?> api, int size, long weight, MemoryBudget budget)
+            throws IOException, InterruptedException {
         ByteBuffer beginning = ByteBuffer.allocate(BEGINNING);
-        try (MemoryBudget.Share _ = take(BEGINNING)) {
+        try (MemoryBudget.Share _ = take(budget, BEGINNING)) {
             if (!fill(beginning)) {
                 return null;
             }
@@ -103,10 +147,10 @@ final class FrameReader {
                 api,
                 beginning.flip(),
                 size,
-                budget.isAtOnce(weight, expected) ? take(weight) : takeInTurn(weight, expected));
+                budget.isAtOnce(weight, expected) ? take(budget, weight) : takeInTurn(budget, weight, expected));
     }
 
-    private MemoryBudget.Share take(long weight) throws InterruptedException {
+    private MemoryBudget.Share take(MemoryBudget budget, long weight) throws InterruptedException {
         progress.waitingForMemory(true);
         MemoryBudget.Share memory = budget.take(weight);
         progress.waitingForMemory(false);
@@ -116,7 +160,8 @@ final class FrameReader {
         return memory;
     }
 
-    private MemoryBudget.Share takeInTurn(long weight, Duration expected) throws InterruptedException {
+    private MemoryBudget.Share takeInTurn(MemoryBudget budget, long weight, Duration expected)
+            throws InterruptedException {
         progress.waitingForMemory(true);
         MemoryBudget.Share memory = budget.takeInTurn(weight, expected, cutOff);
         progress.waitingForMemory(false);

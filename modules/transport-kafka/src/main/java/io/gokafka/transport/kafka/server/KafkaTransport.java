@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka.server;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.Transport;
 import java.lang.System.Logger.Level;
@@ -48,11 +49,12 @@ public final class KafkaTransport implements Transport {
         ConnectionLimits limits = new ConnectionLimits(
                 new FrameLimits(apis, maxRequestBytes),
                 new MemoryBudget(settings.maxInFlightBytes(), System::nanoTime),
+                new MemoryBudget(4 * PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS, System::nanoTime),
                 new StrangersLog(System::nanoTime, BETWEEN_LINES),
                 new Signpost(broker, System::nanoTime),
                 System::nanoTime);
         Connections connections = new Connections(
-                FileDescriptors.connections("kafka-max-connections", settings.maxConnections(), 3), limits);
+                FileDescriptors.connections("kafka-max-connections", settings.maxConnections(), 3), limits, security);
         KafkaTransport transport = new KafkaTransport(settings, bind(settings, security), connections);
         transport.acceptors.forEach(acceptor -> acceptor.start(connections));
         transport.sweeper.start();

@@ -1,5 +1,7 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.tls.TlsChannel;
 import io.gokafka.transport.kafka.api.Login;
@@ -10,9 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.GatheringByteChannel;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SocketChannel;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
 
 /**
@@ -21,8 +21,8 @@ import javax.net.ssl.SSLException;
 final class Link {
     private static final System.Logger LOG = System.getLogger(Link.class.getName());
 
-    /** For the handshake and the login together, with the pauses after wrong passwords. */
-    private static final Duration LOGIN_TIME = Duration.ofSeconds(20);
+    /** A login takes up to five requests. Each further one would cost CPU time, and few of the bytes that a stranger may send. */
+    private static final int MOST_REQUESTS_BEFORE_LOGIN = 16;
 
     private static final int SMALL_BUFFER = 100 << 10;
 
@@ -30,21 +30,22 @@ final class Link {
     private final String remote;
     private final Entrance entrance;
     private final Optional<TlsChannel> tls;
-    private final LongSupplier nanos;
-    private final long accepted;
+    private final Admission admission;
+    private final ReadableByteChannel in;
     private volatile Optional<Login> login = Optional.empty();
+    private int requestsBeforeLogin; // the reader's
 
-    Link(SocketChannel socket, String remote, Entrance entrance, LongSupplier nanos) {
+    Link(SocketChannel socket, Admission admission, Entrance entrance) {
         this.socket = socket;
-        this.remote = remote;
+        this.admission = admission;
         this.entrance = entrance;
-        this.nanos = nanos;
-        tls = entrance.encrypt(socket);
-        accepted = nanos.getAsLong();
+        remote = admission.remote();
+        tls = entrance.encrypt(socket, admission);
+        in = tls.isPresent() ? tls.get() : admission.counting(socket);
     }
 
     ReadableByteChannel in() {
-        return tls.isPresent() ? tls.get() : socket;
+        return in;
     }
 
     GatheringByteChannel out() {
@@ -60,6 +61,8 @@ final class Link {
         try {
             Login begun = entrance.enter(tls, remote);
             login = Optional.of(begun);
+            admission.handshakeDone();
+            noteLogin();
             return begun;
         } catch (SSLException e) {
             entrance.security().handshakeFailed(remote, e);
@@ -77,9 +80,32 @@ final class Link {
                 .flip());
     }
 
-    /** Whether the handshake or the first login is still to be completed. */
-    boolean isEntering() {
-        return !isPlain() && socket.isOpen() && login.flatMap(Login::session).isEmpty();
+    /**
+     * Tells the port's guard how far the login has come. The client must not hear of a complete login before this.
+     *
+     * @throws RequestException when the port has no place for the user
+     */
+    void noteLogin() {
+        Optional<Session> session = login.flatMap(Login::session);
+        if (session.isEmpty()) {
+            if (++requestsBeforeLogin > MOST_REQUESTS_BEFORE_LOGIN) {
+                admission.expel("it has sent more than " + MOST_REQUESTS_BEFORE_LOGIN + " requests before its login");
+            }
+        } else if (admission.isStranger()) {
+            try {
+                admission.loggedIn(session.get());
+            } catch (RequestException e) {
+                refused(e.getMessage() + "; see kafka-max-connections");
+                throw e;
+            }
+        }
+    }
+
+    /** Answers a login that is too large, and waits a moment for the client to close: a reset would take the answer with it. */
+    void refuse(LargeLoginException why) throws IOException {
+        refused(String.valueOf(why.getMessage()));
+        answerBare(why.answer());
+        Signpost.awaitEnd(socket.socket());
     }
 
     /** Empty until the client has {@linkplain #enter entered}. */
@@ -89,9 +115,6 @@ final class Link {
 
     /** Why the client may not stay, if it may not. */
     Optional<String> objection() {
-        if (isEntering() && nanos.getAsLong() - accepted > LOGIN_TIME.toNanos()) {
-            return Optional.of("it has not logged in within " + LOGIN_TIME.toSeconds() + " s");
-        }
         return login.flatMap(Login::session).flatMap(Session::ended);
     }
 

@@ -100,4 +100,9 @@ final class Progress {
         Duration allowed = hurry ? PATIENCE : idleTimeout;
         return nanos.getAsLong() - last >= allowed.toNanos();
     }
+
+    /** Whether an answer is being sent. */
+    boolean isWriting() {
+        return writer.get() == Writer.WRITING;
+    }
 }

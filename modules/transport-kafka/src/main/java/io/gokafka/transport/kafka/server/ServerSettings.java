@@ -54,7 +54,7 @@ public record ServerSettings(
             10_000,
             1,
             1_000_000,
-            "Connections at a time, of some 10 KiB each when idle; further ones are closed at once. Fewer when the process may"
+            "Connections of users at a time, of some 10 KiB each when idle; further ones are closed. Fewer when the process may"
                     + " not open enough files (ulimit -n): some are left for the logs.");
 
     private static final ConfigKey<Long> MAX_REQUEST = ConfigKey.bytes(

@@ -3,10 +3,12 @@ package io.gokafka.transport.kafka.transaction;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.CpuThreads;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
@@ -58,10 +60,18 @@ final class ListTransactionsApi implements Api<ListTransactionsRequestData> {
         return requests.submit(new ListTransactions(), call.context())
                 .thenApplyAsync(
                         found -> withUnknownStates(request)
-                                .setTransactionStates(filter.select(found.transactions()).stream()
+                                .setTransactionStates(select(filter, found, call).stream()
                                         .map(ListTransactionsApi::state)
                                         .toList()),
                         Thread::startVirtualThread);
+    }
+
+    private static List<ListTransactions.Transaction> select(
+            TransactionFilter filter, ListTransactions.Result found, Call call) {
+        return filter.ids().isEmpty()
+                ? filter.select(found.transactions())
+                : CpuThreads.REQUESTS.call(
+                        List.of(call.context().session().user()), () -> filter.select(found.transactions()));
     }
 
     /** A broker that cannot list yet reads what it has begun to coordinate; admin clients ask again then. */

@@ -1,0 +1,87 @@
+package io.gokafka.api.security;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The allowance of users who have no right at all, at one port. Nothing that they ask can be done, so they get only what a client needs to
+ * learn of its missing rights. Safe for use by several threads.
+ */
+final class UsersWithoutRights {
+    /** What the open connections of all such users may have sent together. This bounds the memory of their unfinished requests. */
+    static final long MOST_BYTES = 16 << 20;
+
+    static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+
+    /** 250 requests a second. */
+    private static final long NANOS_PER_REQUEST = 4_000_000;
+
+    /** 2 MB a second. */
+    private static final long NANOS_PER_BYTE = 500;
+
+    /** A user waits this many times as long as the broker has worked for the user. */
+    private static final int WAIT_PER_WORK = 10;
+
+    /** A user who has been quiet may use the allowance of this time at once. */
+    private static final long BURST_NANOS = Duration.ofSeconds(2).toNanos();
+
+    private static final int SMALL_BYTES = 4 << 10;
+
+    /** Small requests do not wait for large ones. */
+    private record Queue(String user, boolean isSmall) {}
+
+    /** The time until which the allowance is spent. */
+    private final Map<Queue, Long> spentUntil = new HashMap<>();
+
+    private final Map<Admission, Long> sent = new HashMap<>();
+    private long sentByAll;
+
+    /** Spends the allowance for a request. Returns how long the request has to wait, in nanoseconds; empty when that is too long. */
+    synchronized OptionalLong reserve(String user, long bytes, long now) {
+        Queue queue = new Queue(user, bytes <= SMALL_BYTES);
+        long wait = Math.max(0, spentUntil.getOrDefault(queue, now) - now - BURST_NANOS);
+        if (wait > LONGEST_WAIT.toNanos()) {
+            return OptionalLong.empty();
+        }
+        spend(queue, NANOS_PER_REQUEST + bytes * NANOS_PER_BYTE, now);
+        return OptionalLong.of(wait);
+    }
+
+    /** Spends the allowance for the time that a request has taken. One slow answer, as of a new JVM, makes nobody wait. */
+    synchronized void charge(String user, long bytes, long workNanos, long now) {
+        spend(new Queue(user, bytes <= SMALL_BYTES), Math.min(BURST_NANOS, workNanos * WAIT_PER_WORK), now);
+    }
+
+    private void spend(Queue queue, long nanos, long now) {
+        spentUntil.put(queue, now + Math.max(0, spentUntil.getOrDefault(queue, now) - now) + nanos);
+    }
+
+    /** Counts bytes. Returns the connection to close when there are too many: the one that has sent most. */
+    synchronized Optional<Admission> received(Admission connection, long bytes) {
+        if (connection.stage() == Admission.Stage.CLOSED) {
+            return Optional.empty();
+        }
+        sent.merge(connection, bytes, Long::sum);
+        sentByAll += bytes;
+        if (sentByAll <= MOST_BYTES) {
+            return Optional.empty();
+        }
+        Admission most =
+                Collections.max(sent.entrySet(), Map.Entry.comparingByValue()).getKey();
+        forget(most);
+        return Optional.of(most);
+    }
+
+    synchronized void forget(Admission connection) {
+        Long bytes = sent.remove(connection);
+        sentByAll -= bytes == null ? 0 : bytes;
+    }
+
+    synchronized void forgetQuietUsers(long now) {
+        spentUntil.values().removeIf(until -> until - now <= 0);
+    }
+}

@@ -1,0 +1,235 @@
+package io.gokafka.api.tls;
+
+import io.gokafka.api.security.Tls;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
+
+/**
+ * A server's {@link SSLEngine} that does one handshake, and bounds the work that a peer can cause after it. {@code unwrap} throws {@link
+ * SSLException} at a renegotiation of TLS 1.2, and at a flood of records without data, such as the key updates of TLS 1.3.
+ *
+ * <p><b>Threading.</b> One thread may unwrap while another wraps.
+ */
+public final class GuardedEngine extends SSLEngine {
+    /** So many records without data may come at once. A peer earns another one with each second, and with each 16 KiB of data. */
+    static final int MOST_EMPTY_RECORDS = 128;
+
+    private static final int BYTES_PER_EMPTY_RECORD = 16 << 10;
+    private static final long NANOS_PER_EMPTY_RECORD = 1_000_000_000;
+
+    /** One record can hold many key updates, so a long record counts as several. */
+    private static final int EMPTY_RECORD_BYTES = 128;
+
+    private final SSLEngine engine;
+    private final LongSupplier nanos;
+    private volatile boolean isEstablished;
+
+    // The unwrapping thread's.
+    private long emptyRecords;
+    private long dataBytes;
+    private long lastEmptyNanos;
+
+    /** Guards an engine that has not begun its handshake. */
+    public GuardedEngine(SSLEngine engine) {
+        this(engine, System::nanoTime);
+    }
+
+    GuardedEngine(SSLEngine engine, LongSupplier nanos) {
+        super(engine.getPeerHost(), engine.getPeerPort());
+        this.engine = engine;
+        this.nanos = nanos;
+        lastEmptyNanos = nanos.getAsLong();
+    }
+
+    @Override
+    public SSLEngineResult unwrap(ByteBuffer source, ByteBuffer[] targets, int offset, int length) throws SSLException {
+        boolean wasEstablished = isEstablished;
+        if (wasEstablished && source.hasRemaining() && source.get(source.position()) == Tls.FIRST_BYTE) {
+            throw new SSLException("renegotiation is refused: it could change who the peer is");
+        }
+        SSLEngineResult result = noted(engine.unwrap(source, targets, offset, length));
+        dataBytes += result.bytesProduced();
+        if (wasEstablished && result.bytesConsumed() > 0 && result.bytesProduced() == 0) {
+            countEmpty(result.bytesConsumed());
+        }
+        return result;
+    }
+
+    private void countEmpty(int bytes) throws SSLException {
+        long seconds = (nanos.getAsLong() - lastEmptyNanos) / NANOS_PER_EMPTY_RECORD;
+        lastEmptyNanos += seconds * NANOS_PER_EMPTY_RECORD;
+        emptyRecords = Math.max(0, emptyRecords - seconds - dataBytes / BYTES_PER_EMPTY_RECORD)
+                + Math.ceilDiv(bytes, EMPTY_RECORD_BYTES);
+        dataBytes %= BYTES_PER_EMPTY_RECORD;
+        if (emptyRecords > MOST_EMPTY_RECORDS) {
+            throw new SSLException(
+                    "the peer has sent more than " + MOST_EMPTY_RECORDS + " key updates or other records without data");
+        }
+    }
+
+    @Override
+    public SSLEngineResult wrap(ByteBuffer[] sources, int offset, int length, ByteBuffer target) throws SSLException {
+        return noted(engine.wrap(sources, offset, length, target));
+    }
+
+    private SSLEngineResult noted(SSLEngineResult result) {
+        if (result.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.FINISHED) {
+            isEstablished = true;
+        }
+        return result;
+    }
+
+    // All else is the engine's.
+
+    @Override
+    public Runnable getDelegatedTask() {
+        return engine.getDelegatedTask();
+    }
+
+    @Override
+    public void closeInbound() throws SSLException {
+        engine.closeInbound();
+    }
+
+    @Override
+    public boolean isInboundDone() {
+        return engine.isInboundDone();
+    }
+
+    @Override
+    public void closeOutbound() {
+        engine.closeOutbound();
+    }
+
+    @Override
+    public boolean isOutboundDone() {
+        return engine.isOutboundDone();
+    }
+
+    @Override
+    public String[] getSupportedCipherSuites() {
+        return engine.getSupportedCipherSuites();
+    }
+
+    @Override
+    public String[] getEnabledCipherSuites() {
+        return engine.getEnabledCipherSuites();
+    }
+
+    @Override
+    public void setEnabledCipherSuites(String[] suites) {
+        engine.setEnabledCipherSuites(suites);
+    }
+
+    @Override
+    public String[] getSupportedProtocols() {
+        return engine.getSupportedProtocols();
+    }
+
+    @Override
+    public String[] getEnabledProtocols() {
+        return engine.getEnabledProtocols();
+    }
+
+    @Override
+    public void setEnabledProtocols(String[] protocols) {
+        engine.setEnabledProtocols(protocols);
+    }
+
+    @Override
+    public SSLSession getSession() {
+        return engine.getSession();
+    }
+
+    @Override
+    public SSLSession getHandshakeSession() {
+        return engine.getHandshakeSession();
+    }
+
+    @Override
+    public void beginHandshake() throws SSLException {
+        engine.beginHandshake();
+    }
+
+    @Override
+    public SSLEngineResult.HandshakeStatus getHandshakeStatus() {
+        return engine.getHandshakeStatus();
+    }
+
+    @Override
+    public void setUseClientMode(boolean mode) {
+        engine.setUseClientMode(mode);
+    }
+
+    @Override
+    public boolean getUseClientMode() {
+        return engine.getUseClientMode();
+    }
+
+    @Override
+    public void setNeedClientAuth(boolean need) {
+        engine.setNeedClientAuth(need);
+    }
+
+    @Override
+    public boolean getNeedClientAuth() {
+        return engine.getNeedClientAuth();
+    }
+
+    @Override
+    public void setWantClientAuth(boolean want) {
+        engine.setWantClientAuth(want);
+    }
+
+    @Override
+    public boolean getWantClientAuth() {
+        return engine.getWantClientAuth();
+    }
+
+    @Override
+    public void setEnableSessionCreation(boolean flag) {
+        engine.setEnableSessionCreation(flag);
+    }
+
+    @Override
+    public boolean getEnableSessionCreation() {
+        return engine.getEnableSessionCreation();
+    }
+
+    @Override
+    public SSLParameters getSSLParameters() {
+        return engine.getSSLParameters();
+    }
+
+    @Override
+    public void setSSLParameters(SSLParameters parameters) {
+        engine.setSSLParameters(parameters);
+    }
+
+    @Override
+    public String getApplicationProtocol() {
+        return engine.getApplicationProtocol();
+    }
+
+    @Override
+    public String getHandshakeApplicationProtocol() {
+        return engine.getHandshakeApplicationProtocol();
+    }
+
+    @Override
+    public void setHandshakeApplicationProtocolSelector(BiFunction<SSLEngine, List<String>, String> selector) {
+        engine.setHandshakeApplicationProtocolSelector(selector);
+    }
+
+    @Override
+    public BiFunction<SSLEngine, List<String>, String> getHandshakeApplicationProtocolSelector() {
+        return engine.getHandshakeApplicationProtocolSelector();
+    }
+}

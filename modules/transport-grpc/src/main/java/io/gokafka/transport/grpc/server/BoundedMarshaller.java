@@ -1,0 +1,135 @@
+package io.gokafka.transport.grpc.server;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Message;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Admission;
+import io.gokafka.api.security.CpuThreads;
+import io.gokafka.api.security.PortLimits;
+import io.gokafka.transport.grpc.codec.Failures;
+import io.gokafka.transport.grpc.codec.Methods;
+import io.grpc.KnownLength;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Reads requests within the limits of {@link PortLimits}. A message of many parts is parsed on {@link CpuThreads#REQUESTS}. */
+final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Marshaller<M> {
+    /** Producers send many records in a message all the time, and must not queue behind other clients. */
+    private static final int CHEAP_PARTS = 16 * PortLimits.CHEAP_PARTS;
+
+    private static final int CHEAP_TO_UNFOLD = 256 << 10;
+
+    private final MethodDescriptor.Marshaller<M> generated;
+    private final M prototype;
+
+    private BoundedMarshaller(MethodDescriptor.PrototypeMarshaller<M> generated) {
+        this.generated = generated;
+        prototype = Objects.requireNonNull(generated.getMessagePrototype());
+    }
+
+    /** The same method with bounded requests. */
+    static <Q extends Message, A> MethodDescriptor<Q, A> of(MethodDescriptor<Q, A> method) {
+        var requests = new BoundedMarshaller<>((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller());
+        return method.toBuilder(requests, method.getResponseMarshaller()).build();
+    }
+
+    @Override
+    public InputStream stream(M message) {
+        return generated.stream(message);
+    }
+
+    @Override
+    public M parse(InputStream stream) {
+        CurrentCall call = CurrentCall.get();
+        try {
+            Optional<Admission> withoutRights = call.admission().filter(Admission::isWithoutRights);
+            if (withoutRights.isEmpty()) {
+                return parse(stream, call, true);
+            }
+            Runnable charge = withoutRights.get().beginWork(0);
+            try {
+                return parse(stream, call, false);
+            } finally {
+                charge.run();
+            }
+        } catch (RequestException e) {
+            call.refuse(e.failure());
+            throw Failures.toStatus(e.failure());
+        }
+    }
+
+    private M parse(InputStream stream, CurrentCall call, boolean hasRights) {
+        int mostBytes = hasRights ? Integer.MAX_VALUE : PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS;
+        byte[] bytes = read(stream, mostBytes, call);
+        Descriptor type = prototype.getDescriptorForType();
+        int cheap = hasRights ? CHEAP_PARTS : PortLimits.CHEAP_PARTS;
+        if (bytes.length <= cheap || !MessageParts.exceed(bytes, type, cheap)) {
+            return Methods.parse(prototype, bytes);
+        }
+        call.markCostly();
+        int most = hasRights ? PortLimits.PARTS : PortLimits.PARTS_WITHOUT_RIGHTS;
+        return onCpuThreads(call, () -> {
+            if (MessageParts.exceed(bytes, type, most)) {
+                throw tooLarge("a request with more than " + most
+                        + " records, partitions, topics or other parts: send several smaller ones");
+            }
+            return Methods.parse(prototype, bytes);
+        });
+    }
+
+    /** A compressed message has no known length. gRPC limits what it unfolds to. */
+    private static byte[] read(InputStream stream, int most, CurrentCall call) {
+        try {
+            if (stream instanceof KnownLength) {
+                byte[] bytes = new byte[checked(stream.available(), most)];
+                stream.readNBytes(bytes, 0, bytes.length);
+                return bytes;
+            }
+            byte[] start = stream.readNBytes(CHEAP_TO_UNFOLD);
+            return start.length < CHEAP_TO_UNFOLD ? start : onCpuThreads(call, () -> readRest(start, stream, most));
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static byte[] readRest(byte[] start, InputStream stream, int most) {
+        try {
+            byte[] rest = stream.readNBytes(most - start.length + 1);
+            byte[] all = Arrays.copyOf(start, checked(start.length + rest.length, most));
+            System.arraycopy(rest, 0, all, start.length, rest.length);
+            return all;
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static <T> T onCpuThreads(CurrentCall call, Supplier<T> work) {
+        return CpuThreads.REQUESTS.call(
+                List.of(call.admission().map(Admission::user).orElse("")), work);
+    }
+
+    private static int checked(int bytes, int most) {
+        if (bytes > most) {
+            throw tooLarge("a user without any right may send requests of " + most
+                    + " bytes; an administrator gives rights by 'gokafka acls allow'");
+        }
+        return bytes;
+    }
+
+    private static RequestException tooLarge(String why) {
+        return Failure.of(ErrorCode.INVALID_REQUEST, why).toException();
+    }
+
+    private static RuntimeException unreadable(IOException e) {
+        return Status.INTERNAL.withDescription(e.getMessage()).withCause(e).asRuntimeException();
+    }
+}

@@ -1,0 +1,68 @@
+package io.gokafka.transport.grpc.server;
+
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.security.Admission;
+import io.gokafka.transport.grpc.codec.Failures;
+import io.grpc.Context;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerStreamTracer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the marshaller of requests has to know of its call. gRPC parses messages outside of the context that an interceptor makes, and only
+ * a tracer can add to the context around both. gRPC runs the steps of one call one after the other.
+ */
+final class CurrentCall extends ServerStreamTracer {
+    private static final Context.Key<CurrentCall> KEY = Context.key("gokafka-call");
+
+    private @Nullable ServerCall<?, ?> call;
+    private Optional<Admission> admission = Optional.empty();
+    private boolean isCostly;
+
+    /** Gives each call one. */
+    static final class ForEachCall extends ServerStreamTracer.Factory {
+        @Override
+        public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+            return new CurrentCall();
+        }
+    }
+
+    @Override
+    public Context filterContext(Context context) {
+        return context.withValue(KEY, this);
+    }
+
+    /** That of the call which this thread carries out. */
+    static CurrentCall get() {
+        CurrentCall current = KEY.get();
+        return current == null ? new CurrentCall() : current;
+    }
+
+    void begin(ServerCall<?, ?> call, Optional<Admission> admission) {
+        this.call = call;
+        this.admission = admission;
+    }
+
+    /** Empty without security. */
+    Optional<Admission> admission() {
+        return admission;
+    }
+
+    void markCostly() {
+        isCostly = true;
+    }
+
+    /** Whether the request has many parts. */
+    boolean isCostly() {
+        return isCostly;
+    }
+
+    /** Ends the call. gRPC would tell the client nothing of an exception of the marshaller. */
+    void refuse(Failure why) {
+        if (call != null) {
+            call.close(Failures.status(why), Failures.trailers(why));
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.gokafka.transport.grpc.server;
+
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Admission;
+import io.gokafka.api.security.PortLimits;
+import io.gokafka.api.security.Session;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The first handler of a connection. It tells the port's guard what arrives, and pauses the reading where the guard's limits need that.
+ *
+ * <p>{@link #loggedIn} is for any thread. All else runs on the connection's event loop.
+ */
+final class GuardedConnection extends ChannelDuplexHandler {
+    /**
+     * A client sends the messages of its first call while its password is still being checked. So reading pauses one read short of the
+     * guard's limit, until the login or its deadline.
+     */
+    private static final int PAUSE_BYTES = PortLimits.BYTES_BEFORE_LOGIN - (64 << 10);
+
+    /** Smaller reads are paced as the requests that they carry. */
+    private static final int SMALL_READ = 4 << 10;
+
+    private final Channel channel;
+    private final Admission admission;
+    private final CompletableFuture<ChannelHandlerContext> registered;
+    private long bytesBeforeLogin;
+    private boolean awaitsLogin;
+    private int pauses;
+
+    /** Makes one that completes {@code registered} when the connection has its event loop. */
+    GuardedConnection(Channel channel, Admission admission, CompletableFuture<ChannelHandlerContext> registered) {
+        this.registered = registered;
+        this.channel = channel;
+        this.admission = admission;
+    }
+
+    Admission admission() {
+        return admission;
+    }
+
+    /** As {@link Admission#loggedIn}. */
+    void loggedIn(Session session) {
+        admission.loggedIn(session);
+        channel.eventLoop().execute(() -> {
+            if (awaitsLogin) {
+                awaitsLogin = false;
+                resume();
+            }
+        });
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        registered.complete(context);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (message instanceof ByteBuf bytes && !mayPass(bytes.readableBytes())) {
+            bytes.release();
+        } else {
+            context.fireChannelRead(message);
+        }
+    }
+
+    private boolean mayPass(int count) {
+        if (!admission.received(count)) {
+            return false;
+        }
+        if (admission.isStranger()) {
+            bytesBeforeLogin += count;
+            if (bytesBeforeLogin >= PAUSE_BYTES && !awaitsLogin) {
+                awaitsLogin = true;
+                pause();
+            }
+        } else if (count > SMALL_READ && admission.isWithoutRights()) {
+            try {
+                pauseFor(admission.reserve(count));
+            } catch (RequestException _) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void pauseFor(Duration time) {
+        if (time.isPositive()) {
+            pause();
+            var _ = channel.eventLoop().schedule(this::resume, time.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void pause() {
+        pauses++;
+        channel.config().setAutoRead(false);
+    }
+
+    private void resume() {
+        if (--pauses == 0) {
+            channel.config().setAutoRead(true);
+        }
+    }
+
+    /** The handlers of TLS and of HTTP/2 ask for more bytes by themselves. */
+    @Override
+    public void read(ChannelHandlerContext context) {
+        if (pauses == 0) {
+            context.read();
+        }
+    }
+}

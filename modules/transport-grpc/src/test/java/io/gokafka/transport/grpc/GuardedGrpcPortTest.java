@@ -1,0 +1,163 @@
+package io.gokafka.transport.grpc;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.PortLimits;
+import io.gokafka.api.transport.ClientTransport;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The rule of all ports, at a gRPC port with TLS. */
+@Timeout(60)
+final class GuardedGrpcPortTest {
+    private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(US_ASCII);
+    private static final Metadata.Result NOTHING =
+            new Metadata.Result("c", List.of(), Optional.empty(), List.of(), List.of(), Map.of());
+    private static final List<SSLContext> TLS = new ArrayList<>();
+
+    private final SecuredWorld world = new SecuredWorld(TLS.getFirst());
+
+    @BeforeAll
+    static void makeCertificate(@TempDir Path folder) throws Exception {
+        TLS.add(SecuredWorld.newContext(folder));
+    }
+
+    @BeforeEach
+    void answer() {
+        world.broker.answers(NOTHING);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        world.close();
+    }
+
+    @Test
+    void strangersAndAUserWithAllPlacesKeepNoAdministratorOut() throws IOException {
+        for (int i = 0; i < 3; i++) {
+            world.stranger("TLSv1.3").getOutputStream().write(PREFACE);
+        }
+        assertServed(world.client("nobody"), topics(1));
+        assertServed(world.client("nobody"), topics(1));
+        assertRefused(world.client("nobody"), topics(1), ErrorCode.OVERLOADED, "grpc-addr has 2 connections");
+        assertServed(world.client("admin"), topics(1));
+    }
+
+    @Test
+    void renegotiationCostsTheConnection() throws IOException {
+        SSLSocket stranger = world.stranger("TLSv1.2");
+        assertClosedAfter(stranger, stranger::startHandshake);
+    }
+
+    @Test
+    void floodOfKeyUpdatesCostsTheConnection() throws IOException {
+        SSLSocket stranger = world.stranger("TLSv1.3");
+        assertClosedAfter(stranger, () -> {
+            for (int i = 0; i < 500; i++) {
+                stranger.startHandshake();
+            }
+        });
+    }
+
+    @Test
+    void largestTokenPassesAndALargerOneIsToldTheLimit() {
+        assertServed(world.client("x".repeat(PortLimits.TOKEN_BYTES)), topics(1));
+        assertRefused(world.client("x".repeat(1 << 20)), topics(1), ErrorCode.UNAUTHENTICATED, "at most 65536 bytes");
+    }
+
+    @Test
+    void largeFirstRequestWaitsForItsSlowLogin() {
+        world.loginsMayEnd = new CompletableFuture<Boolean>().completeOnTimeout(true, 500, TimeUnit.MILLISECONDS);
+        assertServed(world.client("admin"), new Metadata(List.of("t".repeat(1 << 20)), false, false));
+        assertEquals(List.of(), world.refusals);
+    }
+
+    @Test
+    void connectionCannotGuessWithoutEnd() {
+        ClientTransport guesser = world.client("wrong");
+        for (int i = 0; i <= 64; i++) {
+            assertThrows(CompletionException.class, () -> ask(guesser, topics(1)));
+        }
+        GrpcWorld.await(
+                "the connection is closed", () -> world.refusals.toString().contains("more than 64 of its calls"));
+    }
+
+    @Test
+    void userWithoutRightsMaySendFewerPartsAndBytes() {
+        ClientTransport nobody = world.client("nobody");
+        assertServed(nobody, topics(PortLimits.PARTS_WITHOUT_RIGHTS));
+        Metadata many = topics(PortLimits.PARTS_WITHOUT_RIGHTS + 1);
+        assertRefused(nobody, many, ErrorCode.INVALID_REQUEST, "more than 10000");
+        Metadata large = new Metadata(List.of("t".repeat(PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS)), false, false);
+        assertRefused(nobody, large, ErrorCode.INVALID_REQUEST, "4194304 bytes");
+        ClientTransport admin = world.client("admin");
+        assertServed(admin, topics(50_000));
+        assertServed(admin, large);
+    }
+
+    private static Metadata topics(int count) {
+        return new Metadata(Collections.nCopies(count, "t"), false, false);
+    }
+
+    private Object ask(ClientTransport client, Request<?> request) {
+        return client.broker(world.transport.boundAddress())
+                .submit(request, new RequestContext("test", ""))
+                .join();
+    }
+
+    private void assertServed(ClientTransport client, Request<?> request) {
+        assertEquals(NOTHING, ask(client, request));
+    }
+
+    private void assertRefused(ClientTransport client, Request<?> request, ErrorCode code, String words) {
+        RequestException refusal = assertInstanceOf(
+                RequestException.class,
+                assertThrows(CompletionException.class, () -> ask(client, request))
+                        .getCause());
+        assertEquals(code, refusal.code(), refusal::getMessage);
+        assertTrue(refusal.failure().message().contains(words), refusal::getMessage);
+    }
+
+    private interface Misuse {
+        void run() throws IOException;
+    }
+
+    /** The socket's time-out comes before the deadline of a login. */
+    private static void assertClosedAfter(SSLSocket socket, Misuse misuse) {
+        try {
+            socket.getOutputStream().write(PREFACE);
+            misuse.run();
+            socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            assertFalse(e instanceof SocketTimeoutException, "the connection is still open");
+        }
+    }
+}

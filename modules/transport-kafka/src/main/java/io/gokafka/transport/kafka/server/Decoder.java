@@ -1,0 +1,80 @@
+package io.gokafka.transport.kafka.server;
+
+import io.gokafka.api.security.PortLimits;
+import io.gokafka.transport.kafka.api.Api;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Readable;
+
+/** Turns the bytes of a request into objects, within bounds. Each method throws {@link BadRequestException} for what it cannot read. */
+final class Decoder {
+    /** What the objects of one large request may take; there is one such at a time. */
+    private static final long MOST_MEMORY = Runtime.getRuntime().maxMemory() / 4;
+
+    /** A larger request is costly, unless its bytes are records. */
+    private static final int CHEAP_BYTES = 256 << 10;
+
+    /** Producers and consumers of many partitions send such requests all the time, and must not queue behind other clients. */
+    private static final int CHEAP_PARTITIONS = 8 * PortLimits.CHEAP_PARTS;
+
+    private Decoder() {}
+
+    static RequestHeaderData header(Api<?> api, short version, ByteBuffer bytes) {
+        try {
+            return new RequestHeaderData(
+                    new BoundedReadable(bytes, MOST_MEMORY, PortLimits.CHEAP_PARTS),
+                    api.key().requestHeaderVersion(version));
+        } catch (RuntimeException e) { // whatever the generated code meets with
+            throw malformed(api, version, e);
+        }
+    }
+
+    /** The body, if it is so small that any thread may handle it. The position of the bytes stays. */
+    static <Q extends ApiMessage> Optional<Q> cheapBody(
+            Api<Q> api, short version, ByteBuffer bytes, boolean hasRights) {
+        if (bytes.remaining() <= PortLimits.CHEAP_PARTS) { // a part has at least one byte
+            return Optional.of(read(api, version, new ByteBufferAccessor(bytes.duplicate())));
+        }
+        boolean isProduce = api.key() == ApiKeys.PRODUCE;
+        if (bytes.remaining() > CHEAP_BYTES && !isProduce) {
+            return Optional.empty();
+        }
+        int parts = hasRights && (isProduce || api.key() == ApiKeys.FETCH) ? CHEAP_PARTITIONS : PortLimits.CHEAP_PARTS;
+        BoundedReadable bounded = new BoundedReadable(bytes.duplicate(), MOST_MEMORY, parts);
+        try {
+            return Optional.of(read(api, version, bounded));
+        } catch (BadRequestException e) {
+            if (bounded.hasTooManyParts()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Any body. This may take seconds of CPU time. */
+    static <Q extends ApiMessage> Q body(Api<Q> api, short version, ByteBuffer bytes, boolean hasRights) {
+        int parts = hasRights ? PortLimits.PARTS : PortLimits.PARTS_WITHOUT_RIGHTS;
+        return read(api, version, new BoundedReadable(bytes.duplicate(), MOST_MEMORY, parts));
+    }
+
+    @SuppressWarnings("unchecked") // an API names the class of its key
+    private static <Q extends ApiMessage> Q read(Api<Q> api, short version, Readable bytes) {
+        try {
+            ApiMessage body = api.key().messageType.newRequest();
+            body.read(bytes, version);
+            return (Q) body;
+        } catch (BadRequestException e) {
+            throw e;
+        } catch (RuntimeException e) { // whatever the generated code meets with
+            throw malformed(api, version, e);
+        }
+    }
+
+    private static BadRequestException malformed(Api<?> api, short version, RuntimeException cause) {
+        return new BadRequestException("a malformed " + api.key() + " request of version " + version + ": " + cause);
+    }
+}
