@@ -2,6 +2,7 @@ package io.gokafka.harness.check;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.harness.history.Event;
+import io.gokafka.harness.history.Event.Acknowledged;
 import io.gokafka.harness.history.Event.Begun;
 import io.gokafka.harness.history.Event.Disturbance;
 import io.gokafka.harness.history.Event.EpochRaised;
@@ -25,8 +26,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>A producer may raise its epoch once after it has given up a record during a fault: its sequence numbers have a gap.
  *   <li>An idempotent producer never has a fatal error.
  *   <li>A transactional producer may be fenced, or raise its epoch, when its transaction was open for longer than its time-out, or met a
- *       fault: a clock that jumps ends the transaction early, and a delayed {@code InitProducerId} fences the producer. It has no other
- *       fatal error.
+ *       fault: a clock that jumps ends the transaction early, and a delayed {@code InitProducerId} fences the producer.
+ *   <li>A transactional producer may fail to abort a transaction of which a fault has kept every record out. The coordinator may never have
+ *       opened that transaction, and librdkafka takes Kafka's answer {@code INVALID_TXN_STATE} for fatal (librdkafka #4849).
+ *   <li>A transactional producer has no other fatal error.
  * </ul>
  */
 final class ProducersGoOn implements Rule {
@@ -58,6 +61,23 @@ final class ProducersGoOn implements Rule {
 
         /** Whether it has given up a record in this epoch, for a reason that a fault or a time-out explains. */
         boolean hasGap;
+
+        /** Whether it has given up a record of its present transaction for such a reason. */
+        boolean hasGivenUp;
+
+        /** Whether a record of its present transaction was acknowledged. */
+        boolean hasStored;
+
+        void begin(long at) {
+            beginnings.add(at);
+            hasGivenUp = false;
+            hasStored = false;
+        }
+
+        void giveUp() {
+            hasGap = true;
+            hasGivenUp = true;
+        }
     }
 
     /** The faults up to an event. */
@@ -83,14 +103,22 @@ final class ProducersGoOn implements Rule {
             Producer producer = producers.computeIfAbsent(event.client(), _ -> new Producer());
             switch (event) {
                 case Disturbance e -> faults.add(e);
-                case TookOver _, Begun _ -> producer.beginnings.add(event.at());
+                case TookOver _, Begun _ -> producer.begin(event.at());
                 case Sent e -> producer.lastSent = e;
-                case Failed e -> producer.hasGap |= faults.anySince(e.at()) || mayBeFenced(producer, e, faults);
+                case Acknowledged _ -> producer.hasStored = true;
+                case Failed e when faults.anySince(e.at()) || mayBeFenced(producer, e, faults) -> producer.giveUp();
                 case EpochRaised e -> checkRaised(producer, e, faults, findings);
-                case Fatal e when !(e.fenced() && mayBeFenced(producer, e, faults)) -> report(e, producer, findings);
+                case Fatal e when !isExplained(e, producer, faults) -> report(e, producer, findings);
                 default -> {}
             }
         }
+    }
+
+    private static boolean isExplained(Fatal error, Producer producer, Disturbances faults) {
+        boolean mayBeUnopened = !producer.beginnings.isEmpty() && producer.hasGivenUp && !producer.hasStored;
+        return error.fenced()
+                ? mayBeFenced(producer, error, faults)
+                : mayBeUnopened && error.reason().startsWith("INVALID_TXN_STATE");
     }
 
     private static void checkRaised(Producer producer, Event event, Disturbances faults, Findings findings) {

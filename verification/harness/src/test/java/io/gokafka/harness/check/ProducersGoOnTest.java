@@ -80,6 +80,28 @@ class ProducersGoOnTest {
     }
 
     @Test
+    void abortMayFailWhenAFaultHasKeptEveryRecordOut() {
+        story.takesOver(1)
+                .begins(1)
+                .fault(true)
+                .givesUp(1, T0)
+                .hasFatalError(1, false)
+                .holds();
+    }
+
+    @Test
+    void abortOfATransactionWithAStoredRecordMayNotFail() {
+        story.takesOver(1).begins(1).writes(1, T0).fault(true).givesUp(1, T0);
+        story.hasFatalError(1, false).aborts(1).breaks("producersGoOn");
+    }
+
+    @Test
+    void recordOfAnEarlierTransactionExplainsNoFailedAbort() {
+        story.takesOver(1).begins(1).fault(true).givesUp(1, T0).aborts(1);
+        story.begins(1).hasFatalError(1, false).breaks("producersGoOn");
+    }
+
+    @Test
     void noFaultExplainsAnotherFatalErrorThanFencing() {
         story.takesOver(1)
                 .begins(1)
