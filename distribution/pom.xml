@@ -248,6 +248,12 @@
           <artifactId>kafka-clients</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- Plugin authors compile against the contracts, so ReleasedIT guards their signatures. -->
+        <dependency>
+          <groupId>io.gokafka</groupId>
+          <artifactId>gokafka-tck</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- Nothing on the class path: these come first in the build, as the tests run what is in their target/lib. -->
         <dependency>
           <groupId>io.gokafka</groupId>
