@@ -99,6 +99,8 @@
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>${jdk.release}</maven.compiler.release>
 
+    <!-- Tests with this JUnit tag are left to the profile "long". -->
+    <excludedGroups>long</excludedGroups>
     <test.jvm>-Xmx1g -XX:+UseSerialGC -Djava.net.preferIPv4Stack=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
 
     <!--
@@ -509,7 +511,16 @@
         <module>verification/fuzz</module>
         <module>verification/benchmarks</module>
         <module>verification/microbenchmarks</module>
+        <module>verification/summary</module>
       </modules>
+    </profile>
+
+    <!-- -Plong: all tests, also those that are long by nature. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
     </profile>
 
     <!-- -Dimage.only: the image as soon as possible, without tests and checks. -->

@@ -34,11 +34,32 @@ boot_jars() {
 # Nothing is made anew (and nothing pulled from under a running broker) while what goes in is the same.
 inputs() {
   echo "$JAVA_HOME"
-  { boot_jars; for p in $plugins; do plugin_jars "$p"; done; find "$here/src/image" "$here/src/build" "$root"/LICENSE* "$root/docs" -type f 2>/dev/null || :; } |
+  { boot_jars; for p in $plugins; do plugin_jars "$p"; done; find "$here/src/image" "$here/src/build" "$root"/LICENSE* -type f 2>/dev/null || :; } |
     sed '/^$/d' | sort | while read -r f; do cksum "$f"; done
 }
+
+copy_docs() { # IMAGE; the README of the image leads there
+  rm -rf "$1/docs"
+  cp -R "$root/docs" "$1/"
+  chmod -R u+rwX,go+rX "$1/docs"
+}
+
+pack() {
+  tar -C "$stage" -czf "$archive.new" "gokafka-$version"
+  mv "$archive.new" "$archive"
+}
+
 inputs >"$target/image.inputs.new"
 if cmp -s "$target/image.inputs.new" "$target/image.inputs" && [ -x "$target/gokafka/bin/gokafka" ] && [ -f "$archive" ]; then
+  if ! diff -r "$root/docs" "$target/gokafka/docs" >/dev/null 2>&1; then # only the docs and the archive are made anew
+    rm -rf "$stage"
+    mkdir -p "$stage"
+    cp -Rp "$target/gokafka" "$image"
+    copy_docs "$image"
+    pack
+    copy_docs "$target/gokafka"
+    rm -rf "$image"
+  fi
   touch "$target/image.inputs"
   echo "The image is up to date: $target/gokafka"
   exit 0
@@ -91,7 +112,7 @@ for jar in "$image"/plugins/*/rocksdbjni-*.jar; do
 done
 cp -R "$here/src/image/." "$image/"
 cp "$root/LICENSE" "$image/"
-cp -R "$root/docs" "$image/" # the README of the image leads there
+copy_docs "$image"
 chmod -R u+rwX,go+rX "$image" # ModiTect's jars are 0600
 chmod 755 "$image/bin/gokafka"
 
@@ -114,8 +135,7 @@ completion bash bash-completion/completions/gokafka
 completion zsh zsh/site-functions/_gokafka
 completion fish fish/vendor_completions.d/gokafka.fish
 
-tar -C "$stage" -czf "$archive.new" "gokafka-$version"
-mv "$archive.new" "$archive"
+pack
 rm -rf "$target/gokafka"
 mv "$image" "$target/gokafka"
 mv "$target/image.inputs.new" "$target/image.inputs"

@@ -11,6 +11,7 @@ usage: break-rules.sh [-n] [-d DIR] all | NAME...
   -d DIR   the worktree is made in DIR and kept, so that the next run has less to compile
   -n       lets Maven use the network; without it, what it needs must be there already
   -l       lists the patches
+  -c       checks only that each patch still applies
 exit code: 0 when every test was green without its patch and red with it, 1 when not, 2 when it could not be tried
 USAGE
 }
@@ -29,11 +30,21 @@ module_of() { # as a folder
 }
 test_of() { field Test "$1" | cut -d' ' -f2; }
 
-while getopts hnld: option; do
+check() {
+    local status=0
+    for patch in "$here"/*.patch; do
+        git -C "$root" apply -C1 --check "$patch" 2>/dev/null ||
+            { echo "$(basename "$patch") does not apply any more; make it fit the code that it breaks" >&2; status=1; }
+    done
+    return $status
+}
+
+while getopts hnlcd: option; do
     case $option in
         h) usage; exit 0 ;;
         n) network= ;;
         l) list; exit 0 ;;
+        c) check; exit ;;
         d) scratch=$OPTARG ;;
         *) usage >&2; exit 2 ;;
     esac
@@ -78,7 +89,7 @@ log=$scratch/break-rules.log
 modules=$(for p in "${patches[@]}"; do module_of "$p"; done | sort -u)
 tests=$(for p in "${patches[@]}"; do test_of "$p"; done | sort -u)
 rm -f {modules,verification}/*/target/surefire-reports/TEST-*.xml
-./mvnw -B -q $network -pl "$(echo "$modules" | paste -sd, -)" -am test -Dmaven.test.failure.ignore=true \
+./mvnw -B -q $network -Plong -pl "$(echo "$modules" | paste -sd, -)" -am test -Dmaven.test.failure.ignore=true \
     -Dtest="$(echo "$tests" | paste -sd, -)" -Dsurefire.failIfNoSpecifiedTests=false >>"$log" 2>&1
 
 report_of() { ls "$1/target/surefire-reports"/TEST-*."${2%#*}".xml 2>/dev/null | head -n 1; }

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three consumers, processes of the image, share twelve partitions. */
+@Tag("long")
 class GroupIT {
     private static final int PARTITIONS = 12;
     private static final String TOPIC = "shared";

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Brokers of one cluster with different storages: replicas agree, whatever keeps them. */
+@Tag("long")
 class MixedStorageIT {
     private static final String TOPIC = "mixed";
     private static final List<TopicPartition> PARTITIONS = IntStream.range(0, 3)

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Of two replicas, one's machine is gone for good: an operator lets the other one lead. */
+@Tag("long")
 class RecoverIT {
     private static final TopicPartition PARTITION = new TopicPartition("pair", 0);
 

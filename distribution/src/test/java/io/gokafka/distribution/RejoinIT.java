@@ -12,10 +12,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that has lost all is taken out, and comes back as a new one under its old name. */
+@Tag("long")
 class RejoinIT {
     @TempDir
     Path directory;

@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica whose log is damaged gets everything from the others, without an operator; meanwhile they go on. */
+@Tag("long")
 class RepairIT {
     private static final int PAGE = 4096;
     private static final int RECORDS = 600;

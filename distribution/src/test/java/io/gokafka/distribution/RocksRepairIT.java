@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A broker whose database is damaged, and with it all of its logs, sets it aside and gets everything from the others, without an operator; the only one
  * there is refuses to start, and keeps it.
  */
+@Tag("long")
 class RocksRepairIT {
     private static final String TOPIC = "repaired";
     private static final List<TopicPartition> PARTITIONS = IntStream.range(0, 3)

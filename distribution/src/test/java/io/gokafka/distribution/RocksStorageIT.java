@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class RocksStorageIT {
     }
 
     @Test
+    @Tag("long")
     void clusterOutlivesItsBrokersOneAfterTheOther() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory, SETTING)) {
             run("topics", "create", "t", "--partitions", "4", "--bootstrap-server", cluster.bootstrap());

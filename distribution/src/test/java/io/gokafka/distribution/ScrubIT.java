@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damage of segments that nobody has met is found by running brokers and repaired from the others, while clients go on. */
+@Tag("long")
 class ScrubIT {
     private static final TopicPartition PARTITION = new TopicPartition("scrubbed", 0);
     private static final int RECORDS = 500;

@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The data of a broker that was killed is looked at, verified, dumped and converted; then the broker goes on with it. */
+@Tag("long")
 class StorageToolsIT {
     @TempDir
     Path directory;

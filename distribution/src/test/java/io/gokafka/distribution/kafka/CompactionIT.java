@@ -28,10 +28,12 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.InvalidRecordException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A compacted topic of unmodified clients, on brokers that are down, and die, while it is compacted. */
+@Tag("long")
 class CompactionIT {
     private static final int KEYS = 50;
     private static final int VALUE = 8_000;

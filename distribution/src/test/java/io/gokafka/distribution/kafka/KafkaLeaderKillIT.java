@@ -19,6 +19,7 @@ import org.apache.kafka.common.errors.NotEnoughReplicasAfterAppendException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class KafkaLeaderKillIT {
     }
 
     @Test
+    @Tag("long")
     void aRollingRestartOfAllBrokersDoesNotReachTheApplication() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory, KafkaCluster.SETTINGS)) {
             Kafka kafka = new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));
@@ -94,6 +96,7 @@ class KafkaLeaderKillIT {
     }
 
     @Test
+    @Tag("long")
     void withoutEnoughReplicasAcknowledgedWritesAreRefusedUntilTheyAreBack() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory, KafkaCluster.SETTINGS)) {
             Kafka kafka = new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));
@@ -135,6 +138,7 @@ class KafkaLeaderKillIT {
     }
 
     @Test
+    @Tag("long")
     void everythingIsThereAfterAllBrokersWereKilledTogether() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory, KafkaCluster.SETTINGS)) {
             Kafka kafka = new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));

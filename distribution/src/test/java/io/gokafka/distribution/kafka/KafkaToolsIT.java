@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class KafkaToolsIT {
     }
 
     @Test
+    @Tag("long")
     void kafkaConfigsChangesAndDescribesATopic() throws Exception {
         String topic = kafka.topic(1);
         String[] entity = {"--entity-type", "topics", "--entity-name", topic};
@@ -147,6 +149,7 @@ class KafkaToolsIT {
     }
 
     @Test
+    @Tag("long")
     void thePerformanceToolsProduceConsumeAndTheirGroupIsAdministered() throws Exception {
         String topic = kafka.topic(3);
         String group = Kafka.name("tools");

@@ -23,10 +23,12 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Four brokers in the racks a, a, b and c, with logs in JSON, from their start to an outage. */
+@Tag("long")
 class RacksIT {
     private static final List<String> RACKS = List.of("a", "a", "b", "c");
 

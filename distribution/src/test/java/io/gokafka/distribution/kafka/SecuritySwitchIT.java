@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Switches a running cluster to {@code security=required} as docs/security.md says, while clients write. */
+@Tag("long")
 class SecuritySwitchIT {
     @TempDir
     Path directory;

@@ -3,8 +3,10 @@ package io.gokafka.consensus.jgroups;
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.tck.consensus.ConsensusContract;
+import org.junit.jupiter.api.Tag;
 
 /** The plugin over one database, which all groups of a broker share. */
+@Tag("long")
 class JGroupsContractOnRocksTest extends ConsensusContract {
     @Override
     protected ConsensusProvider consensus() {

@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /**
  * As {@link JournalCrashTest}, with each new log, each first vote and each replay of the journal made durable by a sync of the whole file
  * system.
  */
+@Tag("long")
 class BulkCrashTest extends PowerLossContract {
     private volatile boolean isStarting;
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ public abstract class PowerLossContract {
 
     /** Lives of a log that grows and is compacted, each of which is ended at every single step. */
     @Test
+    @Tag("long")
     public void noStepOfACompactionIsOneToBeKilledAt() throws IOException {
         endAtEveryStep(
                 (root, seed) -> new PowerLossRun(provider(), settings(), root, seed).compacting(),

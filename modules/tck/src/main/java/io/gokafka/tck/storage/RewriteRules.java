@@ -97,7 +97,7 @@ public interface RewriteRules extends HasStorage {
 
     @Test
     default void holesThatMeetBecomeOneButNeverOverTheEndOfATerm() {
-        assumeTrue(world().storage().canCompact());
+        assumeTrue(world().storage().canCompact(), "this storage does not compact");
         for (int term = 1; term <= 3; term++) {
             world().fill(term, 30);
         }
@@ -116,7 +116,7 @@ public interface RewriteRules extends HasStorage {
 
     @Test
     default void entriesWithoutOffsetsStay() {
-        assumeTrue(world().storage().canCompact());
+        assumeTrue(world().storage().canCompact(), "this storage does not compact");
         for (int term = 1; term <= 20; term++) {
             world().append(Batches.control(Batches.TIME, term));
             world().fill(term, 5);
@@ -138,7 +138,7 @@ public interface RewriteRules extends HasStorage {
 
     @Test
     default void aPartOfABatchMayStay() {
-        assumeTrue(world().storage().canCompact());
+        assumeTrue(world().storage().canCompact(), "this storage does not compact");
         for (int i = 0; i < 40; i++) {
             world().append(Batches.of(1, "a" + i, "b" + i));
         }
@@ -224,7 +224,7 @@ public interface RewriteRules extends HasStorage {
 
     @Test
     default void aLogThatWasTruncatedWithinItsFirstHoleIsRewritten() {
-        assumeTrue(world().storage().canCompact());
+        assumeTrue(world().storage().canCompact(), "this storage does not compact");
         world().append(Batches.hole(1, 1, 1), Batches.hole(1, 5, 5)); // in one piece
         world().log().dropPrefix(4);
         world().log().truncateSuffix(5);
