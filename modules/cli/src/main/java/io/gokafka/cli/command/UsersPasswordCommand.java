@@ -62,7 +62,7 @@ final class UsersPasswordCommand implements Command {
                 invocation.out(),
                 creates
                         ? "created user " + user + "; give it rights by 'gokafka acls allow'"
-                        : "changed the password of " + user + "; its sessions end",
+                        : "changed the password of " + user + "; sessions with another password end",
                 json -> json.object().field("user", user).endObject());
         return ExitCode.OK;
     }
