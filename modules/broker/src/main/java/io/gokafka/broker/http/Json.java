@@ -1,110 +1,123 @@
 package io.gokafka.broker.http;
 
+import com.google.gson.stream.JsonWriter;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.lang.reflect.Method;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
- * Writes values as JSON (RFC 8259): maps in their iteration order, records by the names of their components, collections, strings,
- * numbers, booleans; constants of enums in lower case; an empty optional is {@code null}. Anything else is written as its text.
+ * Says how the broker's values look in JSON, and has Gson write them. Maps keep their iteration order. A record is an object with the names
+ * of its components. A constant of an enum is in lower case. An empty optional is {@code null}. A value of an unknown type is its text.
  */
 public final class Json {
-    private final StringBuilder out = new StringBuilder();
+    private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
+        @Override
+        protected List<Method> computeValue(Class<?> type) {
+            List<Method> accessors = Stream.of(type.getRecordComponents())
+                    .map(component -> component.getAccessor())
+                    .toList();
+            accessors.forEach(accessor -> accessor.setAccessible(true));
+            return accessors;
+        }
+    };
 
     private Json() {}
 
     /** The document, with a line break behind it. */
     public static String of(Object value) {
-        Json json = new Json();
-        json.value(value);
-        return json.out.append('\n').toString();
+        Text text = new Text();
+        try {
+            write(value, new JsonWriter(text));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.written.append('\n').toString();
     }
 
-    private void value(Object value) {
+    private static void write(Object value, JsonWriter out) throws IOException {
         switch (value) {
-            case Map<?, ?> map -> object(map);
-            case Collection<?> list -> array(list);
-            case Optional<?> optional when optional.isEmpty() -> out.append("null");
-            case Optional<?> optional -> value(optional.get());
-            case OptionalLong number when number.isEmpty() -> out.append("null");
-            case OptionalLong number -> out.append(number.getAsLong());
-            case Integer number -> out.append(number.intValue());
-            case Long number -> out.append(number.longValue());
-            case Boolean flag -> out.append(flag.booleanValue());
-            case Double number -> out.append(Math.round(number * 100) / 100.0);
-            case Enum<?> constant ->
-                string(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-            case BrokerId _, HostPort _ -> string(value.toString());
-            case java.lang.Record fields -> object(components(fields));
-            default -> string(value.toString());
-        }
-    }
-
-    private static Map<String, Object> components(java.lang.Record fields) {
-        Map<String, Object> all = new LinkedHashMap<>();
-        for (var component : fields.getClass().getRecordComponents()) {
-            try {
-                component.getAccessor().setAccessible(true);
-                all.put(component.getName(), component.getAccessor().invoke(fields));
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(component + " cannot be read", e);
-            }
-        }
-        return all;
-    }
-
-    private void object(Map<?, ?> map) {
-        out.append('{');
-        String separator = "";
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
-            out.append(separator);
-            string(entry.getKey().toString());
-            out.append(':');
-            value(entry.getValue());
-            separator = ",";
-        }
-        out.append('}');
-    }
-
-    private void array(Collection<?> list) {
-        out.append('[');
-        String separator = "";
-        for (Object item : list) {
-            out.append(separator);
-            value(item);
-            separator = ",";
-        }
-        out.append(']');
-    }
-
-    private void string(String text) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            character(text.charAt(i));
-        }
-        out.append('"');
-    }
-
-    private void character(char c) {
-        switch (c) {
-            case '"' -> out.append("\\\"");
-            case '\\' -> out.append("\\\\");
-            case '\n' -> out.append("\\n");
-            case '\r' -> out.append("\\r");
-            case '\t' -> out.append("\\t");
-            default -> {
-                // A surrogate that stands alone has no form in UTF-8; the two line separators end a line in JavaScript.
-                if (c < 0x20 || c == 0x7f || Character.isSurrogate(c) || c == '\u2028' || c == '\u2029') {
-                    out.append(String.format("\\u%04x", (int) c));
-                } else {
-                    out.append(c);
+            case Map<?, ?> map -> {
+                out.beginObject();
+                for (Map.Entry<?, ?> entry : map.entrySet()) {
+                    write(entry.getValue(), out.name(entry.getKey().toString()));
                 }
+                out.endObject();
+            }
+            case Collection<?> list -> {
+                out.beginArray();
+                for (Object item : list) {
+                    write(item, out);
+                }
+                out.endArray();
+            }
+            case Optional<?> optional when optional.isEmpty() -> out.nullValue();
+            case Optional<?> optional -> write(optional.get(), out);
+            case OptionalLong number when number.isEmpty() -> out.nullValue();
+            case OptionalLong number -> out.value(number.getAsLong());
+            case Integer number -> out.value(number.longValue());
+            case Long number -> out.value(number.longValue());
+            case Boolean flag -> out.value(flag.booleanValue());
+            case Double number -> out.value(Math.round(number * 100) / 100.0);
+            case Enum<?> constant ->
+                out.value(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            case BrokerId _, HostPort _ -> out.value(value.toString());
+            case java.lang.Record fields -> writeComponents(fields, out);
+            default -> out.value(value.toString());
+        }
+    }
+
+    private static void writeComponents(java.lang.Record fields, JsonWriter out) throws IOException {
+        out.beginObject();
+        for (Method accessor : ACCESSORS.get(fields.getClass())) {
+            try {
+                write(accessor.invoke(fields), out.name(accessor.getName()));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(accessor + " cannot be read", e);
             }
         }
+        out.endObject();
+    }
+
+    /** Collects what Gson writes, and escapes DEL and surrogates too. A lone surrogate has no form in UTF-8. */
+    private static final class Text extends Writer {
+        private final StringBuilder written = new StringBuilder();
+
+        @Override
+        public void write(int c) {
+            if (c == 0x7f || Character.isSurrogate((char) c)) {
+                written.append("\\u").append(HexFormat.of().toHexDigits((char) c));
+            } else {
+                written.append((char) c);
+            }
+        }
+
+        @Override
+        public void write(String text, int offset, int length) {
+            for (int i = offset; i < offset + length; i++) {
+                write(text.charAt(i));
+            }
+        }
+
+        @Override
+        public void write(char[] text, int offset, int length) {
+            write(new String(text, offset, length), 0, length);
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
     }
 }

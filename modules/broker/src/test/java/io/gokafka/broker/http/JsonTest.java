@@ -2,14 +2,25 @@ package io.gokafka.broker.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gokafka.api.BrokerId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class JsonTest {
+    private record Row(String name, double rate, TimeUnit unit, BrokerId broker) {}
+
+    @Test
+    void recordIsAnObjectOfItsComponents() {
+        assertEquals(
+                "{\"name\":\"<a>\\u007f\",\"rate\":0.33,\"unit\":\"days\",\"broker\":\"b\"}\n",
+                Json.of(new Row("<a>\u007f", 1.0 / 3, TimeUnit.DAYS, new BrokerId("b"))));
+    }
+
     @Test
     void charactersThatMustBeEscapedAre() {
         assertEquals("\"a\\\"b\\\\c\\n\\r\\t\\u0000\\u001f\\u2028\"\n", Json.of("a\"b\\c\n\r\t\0\u001f\u2028"));

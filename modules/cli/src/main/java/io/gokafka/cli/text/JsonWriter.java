@@ -1,77 +1,68 @@
 package io.gokafka.cli.text;
 
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one JSON document (RFC 8259) into memory, without blanks and on one line. The caller keeps the order of begin and end.
+ * One JSON document in memory, on one line. Gson writes it. This class adds a fluent form without checked exceptions, and escapes the
+ * characters that would act on a terminal.
  *
  * <p>For one thread; {@link #clear} makes it good for the next document.
  */
 public final class JsonWriter {
-    private static final char[] HEX = "0123456789abcdef".toCharArray();
+    private interface Step {
+        void writeTo(com.google.gson.stream.JsonWriter json) throws IOException;
+    }
 
-    private final StringBuilder out = new StringBuilder();
-    private boolean separate;
+    private final StringWriter text = new StringWriter();
+    private com.google.gson.stream.JsonWriter gson = new com.google.gson.stream.JsonWriter(text);
 
     /** Begins an object. */
     public JsonWriter object() {
-        return open('{');
+        return write(json -> json.beginObject());
     }
 
     /** Ends an object. */
     public JsonWriter endObject() {
-        return close('}');
+        return write(json -> json.endObject());
     }
 
     /** Begins an array. */
     public JsonWriter array() {
-        return open('[');
+        return write(json -> json.beginArray());
     }
 
     /** Ends an array. */
     public JsonWriter endArray() {
-        return close(']');
+        return write(json -> json.endArray());
     }
 
     /** Names the value that follows. */
     public JsonWriter name(String name) {
-        comma();
-        quote(name);
-        out.append(':');
-        separate = false;
-        return this;
+        return write(json -> json.name(name));
     }
 
     /** A string, or null. */
     public JsonWriter value(@Nullable String value) {
-        comma();
-        if (value == null) {
-            out.append("null");
-        } else {
-            quote(value);
-        }
-        return this;
+        return write(json -> json.value(value));
     }
 
     /** A whole number. */
     public JsonWriter value(long value) {
-        comma();
-        out.append(value);
-        return this;
+        return write(json -> json.value(value));
     }
 
-    /** A finite number. */
+    /** A number; null when it is not finite. */
     public JsonWriter value(double value) {
-        comma();
-        out.append(Double.isFinite(value) ? Double.toString(value) : "null");
-        return this;
+        return Double.isFinite(value) ? write(json -> json.value(value)) : value(null);
     }
 
     /** True or false. */
     public JsonWriter value(boolean value) {
-        comma();
-        out.append(value);
-        return this;
+        return write(json -> json.value(value));
     }
 
     /** A named string, or null. */
@@ -93,66 +84,36 @@ public final class JsonWriter {
 
     /** Forgets what was written. */
     public void clear() {
-        out.setLength(0);
-        separate = false;
+        text.getBuffer().setLength(0);
+        gson = new com.google.gson.stream.JsonWriter(text);
     }
 
     @Override
     public String toString() {
-        return out.toString();
-    }
-
-    private JsonWriter open(char bracket) {
-        comma();
-        out.append(bracket);
-        separate = false;
-        return this;
-    }
-
-    private JsonWriter close(char bracket) {
-        out.append(bracket);
-        separate = true;
-        return this;
-    }
-
-    private void comma() {
-        if (separate) {
-            out.append(',');
-        }
-        separate = true;
-    }
-
-    private void quote(String text) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                default -> plainOrEscaped(c, text, i);
+        String json = text.toString();
+        StringBuilder safe = new StringBuilder();
+        int copied = 0;
+        for (int i = 0; i < json.length(); i++) {
+            char c = json.charAt(i);
+            if (c < 0x7f) {
+                continue;
+            }
+            if (Character.isSupplementaryCodePoint(json.codePointAt(i))) {
+                i++;
+            } else if (Texts.acts(c)) { // also half a surrogate pair, which has no form in UTF-8
+                safe.append(json, copied, i).append("\\u").append(HexFormat.of().toHexDigits(c));
+                copied = i + 1;
             }
         }
-        out.append('"');
+        return copied == 0 ? json : safe.append(json, copied, json.length()).toString();
     }
 
-    /** Half a surrogate pair has no UTF-8 form; the other escapes are what the RFC asks for, and what would act on a terminal. */
-    private void plainOrEscaped(char c, String text, int i) {
-        boolean half = Character.isSurrogate(c)
-                && !(Character.isHighSurrogate(c)
-                        && i + 1 < text.length()
-                        && Character.isLowSurrogate(text.charAt(i + 1)))
-                && !(Character.isLowSurrogate(c) && i > 0 && Character.isHighSurrogate(text.charAt(i - 1)));
-        if (c < ' ' || half || (c >= 0x7f && !Character.isSurrogate(c) && Texts.acts(c))) {
-            out.append("\\u")
-                    .append(HEX[c >> 12])
-                    .append(HEX[c >> 8 & 15])
-                    .append(HEX[c >> 4 & 15])
-                    .append(HEX[c & 15]);
-        } else {
-            out.append(c);
+    private JsonWriter write(Step step) {
+        try {
+            step.writeTo(gson);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+        return this;
     }
 }

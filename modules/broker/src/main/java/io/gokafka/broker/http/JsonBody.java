@@ -1,0 +1,132 @@
+package io.gokafka.broker.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonParseException;
+import com.google.gson.Strictness;
+import com.google.gson.ToNumberPolicy;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the JSON object that a client has sent. Time and memory are linear in its size. */
+public final class JsonBody {
+    static final int MAX_DEPTH = 32;
+    static final int MAX_VALUES = 250_000;
+
+    /** The JDK's immutable maps take quadratic time for names whose hash codes are equal. */
+    static final int MAX_FIELDS = 1000;
+
+    /** Gson gives up on a longer number. */
+    static final int MAX_NUMBER_LENGTH = 1023;
+
+    private static final String NO_OBJECT = "the body is no JSON object";
+
+    private final JsonReader in;
+    private int values;
+
+    private JsonBody(String text) {
+        in = new JsonReader(new StringReader(text));
+        in.setStrictness(Strictness.STRICT);
+    }
+
+    /**
+     * Parses a body in UTF-8. A blank body is an empty object.
+     *
+     * @return the fields. A value is a map, a list, a string, a {@code Long}, a {@code Double}, a {@code Boolean} or null
+     * @throws RequestException {@code INVALID_REQUEST} when the body is no JSON object, or is beyond a limit, which the message names
+     */
+    public static Map<String, @Nullable Object> parse(byte[] body) {
+        String text = new String(body, UTF_8);
+        try {
+            return text.isBlank() ? new LinkedHashMap<>() : new JsonBody(text).document();
+        } catch (IOException | JsonParseException _) {
+            throw invalid(
+                    hasLongNumber(text)
+                            ? NO_OBJECT + ", or has a number of more than " + MAX_NUMBER_LENGTH + " characters"
+                            : NO_OBJECT);
+        }
+    }
+
+    private Map<String, @Nullable Object> document() throws IOException {
+        if (in.peek() != JsonToken.BEGIN_OBJECT) {
+            throw invalid(NO_OBJECT);
+        }
+        Map<String, @Nullable Object> fields = object(1);
+        if (in.peek() != JsonToken.END_DOCUMENT) {
+            throw invalid(NO_OBJECT);
+        }
+        return fields;
+    }
+
+    private @Nullable Object value(int depth) throws IOException {
+        if (++values > MAX_VALUES) {
+            throw invalid("a body may have " + MAX_VALUES + " JSON values; send several requests");
+        }
+        return switch (in.peek()) {
+            case BEGIN_OBJECT -> object(deeper(depth));
+            case BEGIN_ARRAY -> array(deeper(depth));
+            case NUMBER -> ToNumberPolicy.LONG_OR_DOUBLE.readNumber(in);
+            case BOOLEAN -> in.nextBoolean();
+            case STRING -> in.nextString();
+            default -> {
+                in.nextNull();
+                yield null;
+            }
+        };
+    }
+
+    private static int deeper(int depth) {
+        if (depth == MAX_DEPTH) {
+            throw invalid("JSON may be nested " + MAX_DEPTH + " levels deep");
+        }
+        return depth + 1;
+    }
+
+    private Map<String, @Nullable Object> object(int depth) throws IOException {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        in.beginObject();
+        while (in.hasNext()) {
+            String name = in.nextName();
+            if (depth == 1 && fields.containsKey(name)) {
+                throw invalid(NO_OBJECT + ": it has the field '" + name + "' twice");
+            }
+            fields.put(name, value(depth));
+            if (fields.size() > MAX_FIELDS) {
+                throw invalid("a JSON object may have " + MAX_FIELDS + " fields");
+            }
+        }
+        in.endObject();
+        return fields;
+    }
+
+    private List<@Nullable Object> array(int depth) throws IOException {
+        List<@Nullable Object> items = new ArrayList<>();
+        in.beginArray();
+        while (in.hasNext()) {
+            items.add(value(depth));
+        }
+        in.endArray();
+        return items;
+    }
+
+    private static boolean hasLongNumber(String text) {
+        int length = 0;
+        for (int i = 0; i < text.length() && length <= MAX_NUMBER_LENGTH; i++) {
+            length = "0123456789.eE+-".indexOf(text.charAt(i)) < 0 ? 0 : length + 1;
+        }
+        return length > MAX_NUMBER_LENGTH;
+    }
+
+    private static RequestException invalid(String message) {
+        return new RequestException(ErrorCode.INVALID_REQUEST, message);
+    }
+}
