@@ -1,15 +1,22 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +24,8 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -25,7 +34,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
  * Makes a broker of a new image do what brokers do, while its JVM writes down for the AOT cache which classes that takes and
- * where its time goes: lead and follow, be written to and read from over both protocols, hand leadership over, stop. So those who
+ * where its time goes: lead and follow, be written to and read from over both protocols, answer over HTTP, hand leadership over, stop. So those who
  * start it later find that ready.
  *
  * <p>The brokers have {@code security=preferred}: they connect to each other by TLS, and take plain clients beside clients with TLS and
@@ -115,6 +124,49 @@ final class Rehearsal {
         command("consume", "--topic", "rehearsal", "--group", "grpc", "--from", "beginning", "--max-messages", "3");
         command("topics", "describe", "rehearsal");
         logIn(first);
+        browse(first);
+    }
+
+    /** What probes, Prometheus and the console ask, plain and over TLS with a password. */
+    private void browse(Broker broker) throws Exception {
+        String login = "admin:" + Files.readString(secure("admin.password")).strip();
+        try (HttpClient client = HttpClient.newBuilder().sslContext(trust()).build()) {
+            for (String scheme : List.of("http", "https")) {
+                for (String path :
+                        List.of("/health/live", "/cluster", "/metrics", "/", "/api/v1/topics/rehearsal/search")) {
+                    HttpRequest.Builder request = HttpRequest.newBuilder(
+                                    URI.create(scheme + "://" + broker.http() + path))
+                            .timeout(PATIENCE)
+                            .header("Accept-Encoding", "gzip")
+                            .header("Gokafka-Console", "1")
+                            .header(
+                                    "Authorization",
+                                    "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
+                    if (path.startsWith("/api/")) {
+                        request.POST(BodyPublishers.ofString("{\"limit\": 5}"));
+                    }
+                    int status = client.send(request.build(), BodyHandlers.discarding())
+                            .statusCode();
+                    if (status != 200) {
+                        throw new IllegalStateException(path + " has answered " + status + " over " + scheme);
+                    }
+                }
+            }
+        }
+    }
+
+    private SSLContext trust() throws Exception {
+        KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+        authorities.load(null, null);
+        try (InputStream pem = Files.newInputStream(secure("ca.pem"))) {
+            authorities.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(authorities);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
     }
 
     /** TLS with a password: over gRPC, and by SCRAM at the Kafka listener. */

@@ -98,7 +98,8 @@ class ConsoleApiIT {
                     web.api("GET", topic + "/records?regex=true&search=" + Web.encoded(pattern), ""));
         }
         refused(413, "2 MiB", web.api("POST", topic + "/records", "{'value':'" + "x".repeat(5 << 20) + "'}"));
-        refused(400, "no JSON", web.api("POST", "topics", "{'a':" + "[".repeat(100_000)));
+        refused(400, "no JSON", web.api("POST", "topics", "{'a':["));
+        refused(400, "32 levels", web.api("POST", "topics", "{'a':" + "[".repeat(100_000)));
         refused(400, "replicationFactor", web.api("POST", "topics", "{'name':'x','replicas':1}"));
         refused(400, "retention.ms", web.api("PATCH", topic, "{'partitions':2,'settings':{'retention.ms':'soon'}}"));
         assertEquals(1L, web.json("GET", topic, "").get("partitions"));
@@ -111,10 +112,11 @@ class ConsoleApiIT {
         refused(403, "Gokafka-Console", web.send("DELETE", topic, "", "Origin", "http://example.org"));
         refused(403, "other sites", web.send("GET", topic, "", "Sec-Fetch-Site", "cross-site"));
         refused(403, "console-records", web.send("GET", topic + "/records", "", "X-Forwarded-For", "10.0.0.7"));
-        for (String path : List.of(topic, "/metrics")) {
+        for (String path : List.of(topic, "/metrics", "/cluster", "/")) {
             try (Socket socket = new Socket("127.0.0.1", web.node().ports()[2])) {
                 socket.getOutputStream()
-                        .write(("GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1.example.org\r\n\r\n").getBytes(UTF_8));
+                        .write(("GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1.example.org\r\nConnection: close\r\n\r\n")
+                                .getBytes(UTF_8));
                 assertTrue(new String(socket.getInputStream().readAllBytes(), UTF_8).startsWith("HTTP/1.1 403"));
             }
         }

@@ -31,6 +31,11 @@ public interface Rights {
         return true;
     }
 
+    /** Whether a rule denies a right to a client. A right that no rule names is not denied in this sense. Nothing is logged. */
+    default boolean isDenied(RequestContext client, Right right) {
+        return false;
+    }
+
     /**
      * Checks a right that a client tries to use, and logs that.
      *

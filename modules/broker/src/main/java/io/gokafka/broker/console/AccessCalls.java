@@ -67,10 +67,12 @@ final class AccessCalls {
                         .filter(each -> each.name().equals(user))
                         .toList()
                 : List.of();
-        List<ScramCredential> set = CryptoThreads.PASSWORDS.call(() -> Stream.concat(
-                        current.stream().flatMap(each -> each.credentialsOf(password).stream()),
-                        ScramCredential.allOf(password, new SecureRandom()).stream())
-                .toList());
+        List<ScramCredential> set = CryptoThreads.PASSWORDS.call(
+                List.of(call.client().session().user()),
+                () -> Stream.concat(
+                                current.stream().flatMap(each -> each.credentialsOf(password).stream()),
+                                ScramCredential.allOf(password, new SecureRandom()).stream())
+                        .toList());
         call.ask(new AlterUser(user, set, List.of(), Optional.of(exists)));
         return Call.DONE;
     }

@@ -1,5 +1,7 @@
 package io.gokafka.broker.console;
 
+import static io.gokafka.broker.http.HttpLogin.isAnonymous;
+
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
@@ -9,13 +11,10 @@ import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.MonitoringKeys;
 import io.gokafka.broker.config.MonitoringKeys.ConsoleMode;
 import io.gokafka.broker.config.MonitoringKeys.RecordsShown;
-import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.http.HttpLogin;
 import io.gokafka.broker.http.HttpRequest;
-import java.util.List;
+import io.gokafka.broker.http.KnownHosts;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -30,20 +29,15 @@ final class Admission {
     private final ConsoleMode mode;
     private final RecordsShown records;
     private final boolean isOnLoopback;
-    private final Set<String> hosts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final KnownHosts hosts;
 
     Admission(Settings settings, Backend backend) {
         login = new HttpLogin(backend.security());
         visits = new Visits(backend.clock());
         mode = settings.get(MonitoringKeys.CONSOLE);
         records = settings.get(MonitoringKeys.CONSOLE_RECORDS);
-        BrokerConfig.Listeners listeners = BrokerConfig.from(settings).listeners();
-        isOnLoopback = listeners.http().isLoopback();
-        hosts.addAll(List.of(
-                "localhost",
-                listeners.http().host(),
-                listeners.httpAdvertised(listeners.http()).host()));
-        hosts.addAll(settings.get(MonitoringKeys.CONSOLE_HOSTS));
+        isOnLoopback = BrokerConfig.from(settings).listeners().http().isLoopback();
+        hosts = KnownHosts.of(settings);
     }
 
     boolean isOff() {
@@ -54,10 +48,19 @@ final class Admission {
         return visits;
     }
 
-    /** Prometheus comes under any name that leads to the machine. */
-    void checkScraper(HttpRequest request) throws InterruptedException {
-        if (isAnonymous(login.observer(request)) && isOnLoopback) {
-            checkHost(request);
+    /** The client of {@code /metrics}. Beyond loopback, Prometheus comes under any name that leads to the machine. */
+    RequestContext scraper(HttpRequest request) throws InterruptedException {
+        RequestContext client = login.observer(request);
+        if (isAnonymous(client) && isOnLoopback) {
+            hosts.check(request);
+        }
+        return client;
+    }
+
+    /** The console's files need no login. Over TLS they are served under any name, as a login may follow. */
+    void checkVisitor(HttpRequest request) {
+        if (request.peer().tls().isEmpty()) {
+            hosts.check(request);
         }
     }
 
@@ -70,21 +73,11 @@ final class Admission {
             throw forbidden("this request needs the header 'Gokafka-Console: 1', which other sites cannot send");
         }
         Optional<Session> visit = visits.find(request);
-        RequestContext client = visit.isPresent()
-                ? new RequestContext(HttpLogin.CLIENT_ID, request.peer().remote()).with(visit.get())
-                : login.client(request);
+        RequestContext client = visit.isPresent() ? HttpLogin.clientOf(request, visit.get()) : login.client(request);
         if (isAnonymous(client)) {
-            checkHost(request);
+            hosts.check(request);
         }
         return client;
-    }
-
-    private void checkHost(HttpRequest request) {
-        String host = request.header("host").replaceFirst(":\\d+$", "");
-        if (!hosts.contains(host) && !host.matches("[0-9.]*|\\[[0-9a-fA-F:.]+]")) {
-            throw forbidden("this broker is not known as '" + Printable.text(host)
-                    + "': use its address, or add the name to console-hosts");
-        }
     }
 
     /** Why a client may change nothing here, if that is so. */
@@ -109,10 +102,6 @@ final class Admission {
                         : Optional.of(
                                 "other machines can reach this console, so it shows records only after a login, or with --set console-records=everywhere");
         };
-    }
-
-    static boolean isAnonymous(RequestContext client) {
-        return client.session().equals(Session.ANONYMOUS);
     }
 
     static RequestException forbidden(String why) {

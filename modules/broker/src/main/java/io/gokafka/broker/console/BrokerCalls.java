@@ -11,6 +11,7 @@ import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.survey.Denials;
 import io.gokafka.broker.survey.History;
 import io.gokafka.broker.survey.PartitionFigures;
 import io.gokafka.broker.survey.Survey;
@@ -20,6 +21,8 @@ import java.util.Optional;
 
 /** The overview, the replicas of a broker, and moves. */
 final class BrokerCalls {
+    private static final int MOST_REPLICAS = 1000;
+
     private record Overview(
             long time,
             String clusterId,
@@ -38,7 +41,7 @@ final class BrokerCalls {
         return new Overview(
                 survey.time(),
                 status.clusterId(),
-                status.attention(),
+                call.denials().attention(survey),
                 status.counts(),
                 status.moves().size(),
                 status.rates(),
@@ -50,9 +53,11 @@ final class BrokerCalls {
         Survey survey = whole(call);
         BrokerId broker = broker(call, call.name());
         Racks racks = new Racks(call.backend().cluster().brokers());
+        Denials denials = call.denials();
         return call.page(
                         survey.partitions()
-                                .filter(each -> each.state().replicas().contains(broker))
+                                .filter(each ->
+                                        each.state().replicas().contains(broker) && !denials.hidesTopic(each.topic()))
                                 .sorted(call.<PartitionFigures>order(Map.of("bytes", each -> (double) each.bytes()))
                                         .thenComparing(each -> TopicNames.isInternal(each.topic()))),
                         PartitionFigures::topic)
@@ -60,15 +65,21 @@ final class BrokerCalls {
     }
 
     static Object moves(Call call) throws InterruptedException {
+        Denials denials = call.denials();
         return call.page(
-                whole(call).status().moves().stream(), move -> move.partition().topic());
+                whole(call).status().moves().stream()
+                        .filter(move -> !denials.hidesTopic(move.partition().topic())),
+                move -> move.partition().topic());
     }
 
     static Object move(Call call) {
         Fields fields = call.fields().only("topic", "partition", "to", "force");
-        List<BrokerId> to = fields.list("to").stream()
+        if (fields.list("to").size() > MOST_REPLICAS) {
+            throw Fields.invalid("'to' may name " + MOST_REPLICAS + " brokers");
+        }
+        List<BrokerId> to = call.compute(() -> fields.list("to").stream()
                 .map(id -> broker(call, String.valueOf(id)))
-                .toList();
+                .toList());
         new Racks(call.backend().cluster().brokers())
                 .problem(to)
                 .filter(_ -> !fields.flag("force"))

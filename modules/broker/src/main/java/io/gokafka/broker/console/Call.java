@@ -8,16 +8,17 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.survey.Denials;
 import io.gokafka.broker.survey.Survey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -49,6 +50,15 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
                         .toList()
                         .forEach(answer -> results.add(ClusterRequests.await(answer))));
         return results;
+    }
+
+    /** Runs work that grows with the request or with the cluster. See {@link HttpRequest.Peer#compute}. */
+    <T> T compute(Supplier<T> work) {
+        return request.peer().compute(work);
+    }
+
+    Denials denials() {
+        return new Denials(backend.security().rights(), client);
     }
 
     boolean has(Right right) {
@@ -84,14 +94,16 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
         return found.topics().getFirst();
     }
 
-    /** One page of a list, by the fields {@code search}, {@code offset} and {@code limit}. */
+    /** One page of a list, by the fields {@code search}, {@code offset} and {@code limit}. The stream runs in {@link #compute}. */
     <T> Page<T> page(Stream<T> all, Function<T, String> searched) {
-        String search = fields.text("search").orElse("").strip().toLowerCase(Locale.ROOT);
+        String search = fields.text("search").orElse("").strip();
         int offset = fields.integer("offset", 0, Integer.MAX_VALUE).orElse(0);
         int limit = fields.integer("limit", 1, 1000).orElse(50);
-        List<T> found = all.filter(each -> search.isEmpty()
-                        || searched.apply(each).toLowerCase(Locale.ROOT).contains(search))
-                .toList();
+        List<T> found = compute(() -> {
+            AnyCase finds = new AnyCase(search);
+            return all.filter(each -> search.isEmpty() || finds.test(searched.apply(each)))
+                    .toList();
+        });
         return new Page<>(
                 found.size(), offset, found.stream().skip(offset).limit(limit).toList());
     }

@@ -1,12 +1,9 @@
 package io.gokafka.broker.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.nimbusds.jose.util.JSONObjectUtils;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.http.HttpRequest;
-import java.text.ParseException;
+import io.gokafka.broker.http.JsonBody;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -17,18 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** What a client has sent by name: in a JSON object, or in the query. A wrong value throws {@link RequestException} that names the field. */
 record Fields(Map<?, ?> values) {
-    static Fields of(HttpRequest request) {
-        Map<Object, Object> all = new HashMap<>();
-        for (String pair : request.query().split("&")) {
-            String name = pair.split("=", 2)[0];
-            request.parameter(name).ifPresent(value -> all.put(name, value));
-        }
-        String body = request.isGet() ? "" : new String(request.body().get(), UTF_8);
-        try {
-            all.putAll(body.isBlank() ? Map.of() : JSONObjectUtils.parse(body));
-        } catch (ParseException _) {
-            throw invalid("the body is no JSON object");
-        }
+    /** A field of the body overrides one of the query. */
+    static Fields of(HttpRequest request, byte[] body) {
+        Map<String, @Nullable Object> all = new HashMap<>(request.parameters());
+        all.putAll(JsonBody.parse(body));
         return new Fields(all);
     }
 

@@ -12,6 +12,7 @@ import io.gokafka.api.security.Right;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -91,16 +92,14 @@ final class OffsetCalls {
     }
 
     static Object set(Call call) {
-        Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
+        List<Fields> wanted = call.compute(() -> call.fields().objects("offsets"));
         Map<String, Metadata.Topic> topics = new HashMap<>();
-        for (Fields each : call.fields().objects("offsets")) {
-            Metadata.Topic topic = topics.computeIfAbsent(each.required("topic"), call::topic);
-            call.needs(Right.topic(Operation.READ, topic.name())); // before any is set
-            offsets.put(
-                    new TopicPartition(topic.name(), (int)
-                            each.number("partition", 0, topic.partitions().size() - 1L)),
-                    CommittedOffset.of(each.number("offset", 0, Long.MAX_VALUE)));
+        for (String name : call.compute(() ->
+                wanted.stream().map(each -> each.required("topic")).distinct().toList())) {
+            topics.put(name, call.topic(name));
+            call.needs(Right.topic(Operation.READ, name)); // before any offset is set
         }
+        Map<TopicPartition, CommittedOffset> offsets = call.compute(() -> offsets(wanted, topics));
         if (offsets.isEmpty()) {
             throw Fields.invalid("'offsets' is missing: send what the preview has answered");
         }
@@ -111,6 +110,19 @@ final class OffsetCalls {
                             failure.code(), "the offset of " + where + " was not set: " + failure.message());
                 });
         return Call.DONE;
+    }
+
+    private static Map<TopicPartition, CommittedOffset> offsets(
+            List<Fields> wanted, Map<String, Metadata.Topic> topics) {
+        Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
+        for (Fields each : wanted) {
+            Metadata.Topic topic = Objects.requireNonNull(topics.get(each.required("topic")));
+            offsets.put(
+                    new TopicPartition(topic.name(), (int)
+                            each.number("partition", 0, topic.partitions().size() - 1L)),
+                    CommittedOffset.of(each.number("offset", 0, Long.MAX_VALUE)));
+        }
+        return offsets;
     }
 
     private static Map<TopicPartition, Long> committed(Call call) {

@@ -35,14 +35,15 @@ final class RecordCalls {
     static Object read(Call call) {
         Fields fields =
                 call.fields().only("partition", "from", "cursor", "search", "regex", "in", "committed", "limit");
-        Predicate<Record> filter = RecordFilter.of(fields);
         call.needs(Right.topic(Operation.READ, call.name()));
+        Predicate<Record> filter = call.compute(() -> RecordFilter.of(fields));
         Metadata.Topic topic = call.topic(call.name());
         int limit = fields.integer("limit", 1, 200).orElse(50);
         String from = fields.text("from").orElse("start").strip();
         Optional<String> cursor = fields.text("cursor");
-        SortedMap<Integer, Long> next =
-                cursor.isPresent() ? parse(cursor.get(), topic) : begin(call, chosen(fields, topic), from, limit);
+        SortedMap<Integer, Long> next = cursor.isPresent()
+                ? call.compute(() -> parse(cursor.get(), topic))
+                : begin(call, chosen(fields, topic), from, limit);
         return new Scan(call, filter, limit, cursor.isEmpty() && from.equals(NEWEST), next).run();
     }
 
@@ -106,13 +107,13 @@ final class RecordCalls {
         byte[] key = bytes(fields, "key");
         int partition = fields.integer("partition", 0, count - 1)
                 .orElse(key == null ? Math.floorMod(now, count) : Murmur2.partition(key, count));
-        RecordBatch batch = RecordBatchBuilder.single(
+        RecordBatch batch = call.compute(() -> RecordBatchBuilder.single(
                 now,
                 key,
                 bytes(fields, "value"),
                 fields.objects("headers").stream()
                         .map(header -> new Header(header.required("name"), bytes(header, "value")))
-                        .toList());
+                        .toList()));
         return new Written(
                 partition,
                 call.ask(new Produce(

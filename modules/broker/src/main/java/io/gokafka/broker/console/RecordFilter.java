@@ -8,7 +8,6 @@ import io.gokafka.api.record.Record;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +30,7 @@ final class RecordFilter {
         if (search.length() > MAX_LENGTH) {
             throw Fields.invalid("a search has up to " + MAX_LENGTH + " characters; shorten it");
         }
-        String lower = search.toLowerCase(Locale.ROOT);
-        Predicate<String> finds = fields.flag("regex")
-                ? pattern(search)
-                : text -> text.toLowerCase(Locale.ROOT).contains(lower);
+        Predicate<String> finds = fields.flag("regex") ? pattern(search) : new AnyCase(search);
         Predicate<Record> key = record -> isIn(record.key(), finds);
         Predicate<Record> value = record -> isIn(record.value(), finds);
         Predicate<Record> headers = record -> !record.headers().isEmpty()

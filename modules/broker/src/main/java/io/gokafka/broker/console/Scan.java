@@ -13,6 +13,8 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.CpuThreads;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +29,12 @@ import java.util.stream.Collectors;
  * shows progress, stops when its page is closed, and leaves nothing on the broker. Partitions are merged by time, each in its own order.
  */
 final class Scan {
+    /** How many steps a broker runs at a time. */
+    static final int AT_ONCE = 2;
+
+    /** A task may take a second, so searches have threads of their own. */
+    private static final CpuThreads THREADS = new CpuThreads("searches", AT_ONCE, 4 * AT_ONCE);
+
     private static final long STEP_NANOS = Duration.ofMillis(500).toNanos();
     private static final int MOST_FETCH_BYTES = 1 << 20;
     private static final int FIRST_FETCH_BYTES = 32 << 10;
@@ -141,7 +149,7 @@ final class Scan {
                 }
                 long end = isolation == Isolation.READ_COMMITTED ? read.lastStableOffset() : read.highWatermark();
                 ends.put(partition, end);
-                take(RecordBatches.in(read.records().toBuffer()), new AbortedBatches(read.aborted()));
+                take(read);
                 return offset > from && offset < end;
             } catch (InvalidBatchException e) {
                 throw new RequestException(
@@ -160,6 +168,14 @@ final class Scan {
                 throw new RequestException(failure.code(), "partition " + partition + ": " + failure.message());
             }
             offset = start;
+        }
+
+        private void take(Fetch.PartitionResult read) {
+            ByteBuffer bytes = read.records().toBuffer();
+            var _ = THREADS.call(List.of(call.client().session().user()), () -> {
+                take(RecordBatches.in(bytes), new AbortedBatches(read.aborted()));
+                return offset;
+            });
         }
 
         private void take(RecordBatches batches, AbortedBatches aborted) {

@@ -8,6 +8,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.http.HttpLogin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ record SessionCalls(Admission admission) {
     Object describe(Call call) {
         RequestContext client = call.client();
         return new View(
-                Admission.isAnonymous(client)
+                HttpLogin.isAnonymous(client)
                         ? Optional.empty()
                         : Optional.of(client.session().user()),
                 call.backend().security().mode(),
@@ -38,7 +39,7 @@ record SessionCalls(Admission admission) {
     }
 
     Object begin(Call call) {
-        if (Admission.isAnonymous(call.client())) {
+        if (HttpLogin.isAnonymous(call.client())) {
             throw new RequestException(ErrorCode.UNAUTHENTICATED, "a login needs https and the header Authorization");
         }
         return Map.of(

@@ -5,8 +5,9 @@ import io.gokafka.broker.http.HttpAnswer;
 import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.http.StatusSource;
 import io.gokafka.broker.metrics.MetricsPage;
+import io.gokafka.broker.survey.Denials;
 import io.gokafka.console.ConsoleFile;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Site {
     /** Nothing is loaded from elsewhere, no text is ever run, and no other site may frame the console. */
     private static final String POLICY =
-            "Content-security-policy: default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+            "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     private final Backend backend;
     private final Optional<MetricsPage> metrics;
@@ -31,8 +32,11 @@ public final class Site {
     /** See {@link StatusSource#page}. */
     public Optional<HttpAnswer> answer(HttpRequest request) throws InterruptedException {
         if (request.path().equals("/metrics") && metrics.isPresent()) {
-            admission.checkScraper(request);
-            return Optional.of(request.isGet() ? metrics.get().answer(request) : HttpAnswer.onlyGet());
+            Denials denials = new Denials(backend.security().rights(), admission.scraper(request));
+            return Optional.of(
+                    request.isGet()
+                            ? request.peer().compute(() -> metrics.get().answer(request, denials))
+                            : HttpAnswer.onlyGet());
         }
         if (admission.isOff()) {
             return Optional.empty();
@@ -46,11 +50,13 @@ public final class Site {
 
     private HttpAnswer serve(ConsoleFile file, HttpRequest request) {
         String host = request.header("host");
-        if (backend.security().isRequired() && request.peer().tls().isEmpty() && host.matches("[\\w.:\\[\\]-]+")) {
-            return HttpAnswer.error("307 Temporary Redirect", "the console needs https")
-                    .with("Location: https://" + host + "/");
+        if (backend.security().isRequired()
+                && request.peer().tls().isEmpty()
+                && host.matches("[\\w.:\\[\\]-]{1,260}")) {
+            return HttpAnswer.error(307, "the console needs https").with("Location", "https://" + host + "/");
         }
-        return new HttpAnswer(HttpAnswer.OK, file.type(), file.content(), List.of(POLICY));
+        admission.checkVisitor(request);
+        return new HttpAnswer(HttpAnswer.OK, file.type(), file.content(), Map.of("Content-Security-Policy", POLICY));
     }
 
     /** Made at the first visit, so that a start does not pay for it. */

@@ -78,16 +78,21 @@ final class TopicCalls {
 
     private static Stream<Row> rows(Call call, Stream<ClusterImage.Topic> topics) throws InterruptedException {
         Survey survey = call.survey();
+        Map<String, LongSummaryStatistics> lags = call.compute(() -> lagsByTopic(call, survey));
+        TopicFigures none = new TopicFigures("", List.of(), DescribeUsage.Traffic.NONE);
+        LongSummaryStatistics unread = new LongSummaryStatistics();
+        return topics.map(topic ->
+                row(topic, survey.topics().getOrDefault(topic.name(), none), lags.getOrDefault(topic.name(), unread)));
+    }
+
+    private static Map<String, LongSummaryStatistics> lagsByTopic(Call call, Survey survey) {
         Map<String, LongSummaryStatistics> lags = new HashMap<>();
         survey.groups().values().stream()
                 .filter(group -> call.seesGroup(group.name()))
                 .forEach(group -> group.sumByTopic(GroupLag.Position::lag)
                         .forEach((topic, lag) -> lags.computeIfAbsent(topic, _ -> new LongSummaryStatistics())
                                 .accept(lag)));
-        TopicFigures none = new TopicFigures("", List.of(), DescribeUsage.Traffic.NONE);
-        LongSummaryStatistics unread = new LongSummaryStatistics();
-        return topics.map(topic ->
-                row(topic, survey.topics().getOrDefault(topic.name(), none), lags.getOrDefault(topic.name(), unread)));
+        return lags;
     }
 
     private static Row row(ClusterImage.Topic topic, TopicFigures figures, LongSummaryStatistics lags) {

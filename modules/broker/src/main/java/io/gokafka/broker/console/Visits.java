@@ -8,10 +8,15 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
 
 /**
  * The logins of browsers. A browser trades its password for a random token, so that it need not keep the password. A token lasts twelve
@@ -20,12 +25,16 @@ import java.util.SequencedMap;
 final class Visits {
     private static final String SCHEME = "Console ";
     private static final Duration LIFETIME = Duration.ofHours(12);
-    private static final int MOST = 10_000;
+
+    /** Beyond this many tokens, the user with the most loses its oldest. So no user can end the logins of others. */
+    static final int MOST = 10_000;
 
     private record Visit(Session session, Instant end) {}
 
     private final InstantSource clock;
-    private final SequencedMap<String, Visit> byHeader = new LinkedHashMap<>();
+    private final SecureRandom random = new SecureRandom();
+    private final Map<String, Visit> byHeader = new HashMap<>();
+    private final Map<String, SequencedSet<String>> byUser = new HashMap<>();
 
     Visits(InstantSource clock) {
         this.clock = clock;
@@ -37,13 +46,23 @@ final class Visits {
             return request.header("authorization");
         }
         byte[] token = new byte[32];
-        new SecureRandom().nextBytes(token);
+        random.nextBytes(token);
         String header = SCHEME + HexFormat.of().formatHex(token);
         byHeader.put(header, new Visit(session, clock.instant().plus(LIFETIME)));
+        byUser.computeIfAbsent(session.user(), _ -> new LinkedHashSet<>()).add(header);
         if (byHeader.size() > MOST) {
-            byHeader.pollFirstEntry();
+            forget(Collections.max(byUser.values(), Comparator.comparingInt(Set::size))
+                    .getFirst());
         }
         return header;
+    }
+
+    private void forget(String header) {
+        Visit visit = byHeader.remove(header);
+        if (visit != null) {
+            byUser.computeIfPresent(
+                    visit.session().user(), (_, tokens) -> tokens.remove(header) && tokens.isEmpty() ? null : tokens);
+        }
     }
 
     /** Empty when the request has no token; throws {@link RequestException} when it has one that does not count. */
@@ -62,6 +81,6 @@ final class Visits {
     }
 
     synchronized void end(HttpRequest request) {
-        byHeader.remove(request.header("authorization"));
+        forget(request.header("authorization"));
     }
 }

@@ -3,36 +3,33 @@ package io.gokafka.broker.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.request.ErrorCode;
-import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /**
  * An answer.
  *
- * @param status the status with its words, as {@code 404 Not Found}
+ * @param status as 404
  * @param type the content type
  * @param body the content
- * @param headers further header lines; never made of what a client sent
+ * @param headers further headers, by name
  */
-public record HttpAnswer(String status, String type, byte[] body, List<String> headers) {
+public record HttpAnswer(int status, String type, byte[] body, Map<String, String> headers) {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json; charset=utf-8";
     private static final int WORTH_COMPRESSING = 4 << 10;
 
     /** The status of an answer that has what was asked for. */
-    public static final String OK = "200 OK";
+    public static final int OK = 200;
 
     /** Text of any type. */
-    public static HttpAnswer of(String status, String type, String text) {
-        return new HttpAnswer(status, type, text.getBytes(UTF_8), List.of());
+    public static HttpAnswer of(int status, String type, String text) {
+        return new HttpAnswer(status, type, text.getBytes(UTF_8), Map.of());
     }
 
     static HttpAnswer ok(String text) {
@@ -40,74 +37,56 @@ public record HttpAnswer(String status, String type, byte[] body, List<String> h
     }
 
     /** A JSON document. */
-    public static HttpAnswer json(String status, String document) {
+    public static HttpAnswer json(int status, String document) {
         return of(status, JSON, document);
     }
 
     /** What went wrong, on one line. */
-    public static HttpAnswer error(String status, String message) {
+    public static HttpAnswer error(int status, String message) {
         return of(status, TEXT, message + "\n");
     }
 
     /** For another method where only reading is possible. */
     public static HttpAnswer onlyGet() {
-        return error("405 Method Not Allowed", "only GET and HEAD are possible here")
-                .with("Allow: GET, HEAD");
+        return error(405, "only GET and HEAD are possible here").with("Allow", "GET, HEAD");
     }
 
     /** The status that goes with an error of the broker. */
-    public static String statusOf(ErrorCode code) {
+    public static int statusOf(ErrorCode code) {
         return switch (code) {
-            case UNAUTHENTICATED, SESSION_ENDED -> "401 Unauthorized";
-            case TOPIC_DENIED, GROUP_DENIED, TRANSACTIONAL_ID_DENIED, CLUSTER_DENIED, INTERNAL_TOPIC -> "403 Forbidden";
-            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_GROUP, UNKNOWN_BROKER, UNKNOWN_USER -> "404 Not Found";
-            case TOPIC_EXISTS, USER_EXISTS, GROUP_NOT_EMPTY, SECURITY_DISABLED, NO_REASSIGNMENT -> "409 Conflict";
-            case RECORD_TOO_LARGE -> "413 Content Too Large";
-            case OVERLOADED -> "429 Too Many Requests";
-            case INTERNAL -> "500 Internal Server Error";
-            default -> code.isRetriable() ? "503 Service Unavailable" : "400 Bad Request";
+            case UNAUTHENTICATED, SESSION_ENDED -> 401;
+            case TOPIC_DENIED, GROUP_DENIED, TRANSACTIONAL_ID_DENIED, CLUSTER_DENIED, INTERNAL_TOPIC -> 403;
+            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_GROUP, UNKNOWN_BROKER, UNKNOWN_USER -> 404;
+            case TOPIC_EXISTS, USER_EXISTS, GROUP_NOT_EMPTY, SECURITY_DISABLED, NO_REASSIGNMENT -> 409;
+            case RECORD_TOO_LARGE -> 413;
+            case OVERLOADED -> 429;
+            case INTERNAL -> 500;
+            default -> code.isRetriable() ? 503 : 400;
         };
     }
 
-    /** With one more header line. */
-    public HttpAnswer with(String header) {
-        return new HttpAnswer(
-                status,
-                type,
-                body,
-                Stream.concat(headers.stream(), Stream.of(header)).toList());
+    /** With one more header. */
+    public HttpAnswer with(String name, String value) {
+        Map<String, String> more = new LinkedHashMap<>(headers);
+        more.put(name, value);
+        return new HttpAnswer(status, type, body, more);
     }
 
-    /** Compressed, if the client takes that and it is worth it. */
+    /** Compressed, if the client takes that and it is worth it. Waits for a platform thread. */
     public HttpAnswer compressedFor(HttpRequest request) {
-        if (body.length < WORTH_COMPRESSING
-                || !request.header("accept-encoding").contains("gzip")) {
-            return this;
-        }
+        return body.length >= WORTH_COMPRESSING
+                        && request.header("accept-encoding").contains("gzip")
+                ? request.peer().compute(this::compressed)
+                : this;
+    }
+
+    private HttpAnswer compressed() {
         ByteArrayOutputStream packed = new ByteArrayOutputStream(body.length / 8);
         try (OutputStream gzip = new GZIPOutputStream(packed, 32 << 10)) {
             gzip.write(body);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new HttpAnswer(status, type, packed.toByteArray(), headers).with("Content-encoding: gzip");
-    }
-
-    /**
-     * Writes the answer, after which the connection is to be closed.
-     *
-     * @param withBody whether the body goes with it
-     */
-    void writeTo(OutputStream out, boolean withBody) throws IOException {
-        String head = "HTTP/1.1 " + status + "\r\nContent-type: " + type + "\r\nContent-length: " + body.length
-                + "\r\nCache-control: no-store\r\nX-content-type-options: nosniff\r\n"
-                + headers.stream().map(line -> line + "\r\n").collect(Collectors.joining())
-                + "Connection: close\r\n\r\n";
-        OutputStream together = new BufferedOutputStream(out); // a small answer goes in one packet
-        together.write(head.getBytes(StandardCharsets.US_ASCII));
-        if (withBody) {
-            together.write(body);
-        }
-        together.flush();
+        return new HttpAnswer(status, type, packed.toByteArray(), headers).with("Content-Encoding", "gzip");
     }
 }

@@ -1,37 +1,47 @@
 package io.gokafka.broker.http;
 
 import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.security.PortLimits;
 import java.time.Duration;
 
-/** Bounds of the status server: what goes beyond them costs the peer its connection. */
+/** The bounds of the HTTP port. {@link PortLimits} has those that all ports share. */
 final class HttpLimits {
-    /** A request's first line and headers. */
-    static final int MAX_HEAD_BYTES = 16 << 10;
+    /** A request's first line and headers: the largest token, and 16 KiB for the rest. */
+    static final int MAX_HEAD_BYTES = PortLimits.TOKEN_BYTES + (16 << 10);
 
-    /** What is read and thrown away of a refused request, so that its sender gets to read the refusal. */
-    static final int MAX_DRAINED_BYTES = 64 << 20;
+    static final int MAX_HEADERS = 64;
 
     /** Room for a record of 1 MiB, with the escapes of JSON. */
     static final int MAX_BODY_BYTES = 2 << 20;
 
-    /** What large answers may hold together while their clients take them. */
-    static final int ANSWER_MEBIBYTES = 64;
+    /** A body or an answer up to this size counts against no budget of memory. */
+    static final int SMALL_BYTES = 32 << 10;
 
-    static final int MAX_HEADERS = 64;
+    /** What larger bodies may hold together. */
+    static final int BODIES_BYTES = 32 << 20;
 
-    /** At this limit a new connection replaces the oldest one without a request. If all have a request, the new one is closed. */
+    /** What larger answers may hold together while their clients take them. */
+    static final int ANSWERS_BYTES = 64 << 20;
+
+    /** What is read and thrown away of a refused body, so that its sender gets to read the refusal. */
+    static final int MAX_DRAINED_BYTES = 64 << 20;
+
+    /** Connections that have logged in, or have sent a request that needs no login. Health probes do not count. */
     static final int MAX_CONNECTIONS = 256;
 
-    /** Until a request has been read. */
-    static final Duration REQUEST_TIME = Duration.ofSeconds(5);
+    /** For a TLS handshake, and again for the head of a request, until the connection has logged in. */
+    static final Duration HEAD_TIME = Duration.ofSeconds(5);
 
-    /** Until an answer has been taken. */
-    static final Duration ANSWER_TIME = Duration.ofSeconds(10);
+    /** From an answer to the end of the next request's head, after a login. */
+    static final Duration KEEP_ALIVE_TIME = Duration.ofSeconds(60);
+
+    /** For sending a body, and again for taking an answer. */
+    static final Duration TRANSFER_TIME = Duration.ofSeconds(10);
 
     private HttpLimits() {}
 
     /** Fewer connections where the process may open few files, which its logs need. */
-    static int connections() {
-        return FileDescriptors.share(MAX_CONNECTIONS, 8, 8);
+    static PortLimits ofPort() {
+        return PortLimits.forClients("http-addr", FileDescriptors.share(MAX_CONNECTIONS, 8, 8));
     }
 }

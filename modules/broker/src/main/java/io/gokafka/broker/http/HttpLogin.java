@@ -10,7 +10,10 @@ import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
 import java.util.Optional;
 
-/** Tells who has sent a request: by its {@code Authorization} header, else by its certificate. Both count over HTTPS only. */
+/**
+ * Tells who has sent a request: by its {@code Authorization} header, else by its certificate. Both count over HTTPS only. Each request logs
+ * in anew, so an open connection gives no right that a new one would lack.
+ */
 public record HttpLogin(Security security) {
     /** The client id of requests that came over HTTP. */
     public static final String CLIENT_ID = "http";
@@ -25,10 +28,19 @@ public record HttpLogin(Security security) {
                             ? "this broker needs https and a login"
                             : "this broker needs a login: a password, a token or a client certificate");
         }
-        return new RequestContext(CLIENT_ID, request.peer().remote()).with(session.orElse(Session.ANONYMOUS));
+        return clientOf(request, session.orElse(Session.ANONYMOUS));
     }
 
-    /** The same for a client that must have the right to describe the cluster. */
+    /** The client of a request that has shown a session; throws {@link RequestException} when the session has ended. */
+    public static RequestContext clientOf(HttpRequest request, Session session) throws InterruptedException {
+        session.ended().ifPresent(why -> {
+            throw new RequestException(ErrorCode.SESSION_ENDED, "the session has ended: " + why);
+        });
+        request.peer().loggedIn(session);
+        return new RequestContext(CLIENT_ID, request.peer().remote()).with(session);
+    }
+
+    /** As {@link #client}, for a client that must have the right to describe the cluster. */
     public RequestContext observer(HttpRequest request) throws InterruptedException {
         RequestContext client = client(request);
         security.rights()
@@ -37,6 +49,11 @@ public record HttpLogin(Security security) {
                     throw refusal.toException();
                 });
         return client;
+    }
+
+    /** Whether a client has no login. */
+    public static boolean isAnonymous(RequestContext client) {
+        return client.session().equals(Session.ANONYMOUS);
     }
 
     private Optional<Session> session(HttpRequest request) throws InterruptedException {
@@ -51,12 +68,15 @@ public record HttpLogin(Security security) {
                 : Optional.of(logins.byHeader(header, peer.remote()));
     }
 
-    /** A refusal as text. A browser is asked for a password only where that would be encrypted. */
-    static HttpAnswer refusal(RequestException why, HttpRequest request) {
-        HttpAnswer answer =
-                HttpAnswer.error(HttpAnswer.statusOf(why.code()), why.failure().message());
-        return why.code() == ErrorCode.UNAUTHENTICATED && request.peer().tls().isPresent()
-                ? answer.with("WWW-Authenticate: Basic realm=\"gokafka\", charset=\"UTF-8\"")
+    /**
+     * Adds the challenge to an answer of 401: clients such as wget send their password only after it. A password is asked for only over
+     * TLS. The console has its own form, and marks its requests so that the browser opens no dialog.
+     */
+    public static HttpAnswer withChallenge(HttpAnswer answer, HttpRequest request) {
+        return answer.status() == 401
+                        && request.peer().tls().isPresent()
+                        && request.header("x-requested-with").isEmpty()
+                ? answer.with("WWW-Authenticate", "Basic realm=\"gokafka\", charset=\"UTF-8\"")
                 : answer;
     }
 }

@@ -3,71 +3,61 @@ package io.gokafka.broker.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Session;
 import io.gokafka.broker.group.text.Printable;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 
 /**
- * What matters of a request.
+ * A request as a route sees it.
  *
  * @param method as {@code GET}
  * @param path without the query, and not decoded
- * @param query what stands behind the question mark, or nothing
- * @param headers by their names in lower case; of a repeated one, the first
- * @param body reads the body, once; only asked when the sender is let in, so that strangers take no memory. Throws {@link RequestException}
- * @param peer who sent it
+ * @param query what stands behind the question mark, not decoded; may be empty
+ * @param isHttp10 whether the client speaks HTTP/1.0, which no browser does
+ * @param headers by their names in lower case; of a repeated header, the first
+ * @param body waits for the body, of up to 2 MiB. Ask once, after the login. Throws {@link RequestException}
+ * @param peer who sent the request
  */
 public record HttpRequest(
-        String method, String path, String query, Map<String, String> headers, Supplier<byte[]> body, Peer peer) {
-    /**
-     * The other end of a connection.
-     *
-     * @param remote its address, as {@code host:port}
-     * @param tls empty when the connection is plain
-     */
-    public record Peer(String remote, Optional<SSLSession> tls) {}
+        String method,
+        String path,
+        String query,
+        boolean isHttp10,
+        Map<String, String> headers,
+        Supplier<byte[]> body,
+        Peer peer) {
+    /** The other end of a connection. */
+    public interface Peer {
+        /** Its address, as {@code host:port}. */
+        String remote();
 
-    /**
-     * Reads a request line and headers.
-     *
-     * @return empty when they are not HTTP/1
-     */
-    static Optional<HttpRequest> parse(String head, Peer peer) {
-        List<String> lines = head.lines().toList();
-        String[] first = lines.isEmpty() ? new String[0] : lines.getFirst().split(" ", -1);
-        if (first.length != 3 || !first[0].matches("[A-Z]+") || !first[2].matches("HTTP/1\\.[01]")) {
-            return Optional.empty();
-        }
-        String[] target = first[1].replaceFirst("^https?://[^/?]*", "").split("\\?", 2); // as proxies have it
-        Map<String, String> headers = new HashMap<>();
-        lines.stream()
-                .skip(1)
-                .map(line -> line.split(":", 2))
-                .filter(pair -> pair.length == 2)
-                .forEach(pair -> headers.putIfAbsent(pair[0].toLowerCase(Locale.ROOT), pair[1].strip()));
-        return Optional.of(new HttpRequest(
-                first[0], target[0], target.length == 2 ? target[1] : "", headers, () -> new byte[0], peer));
+        /** Empty when the connection is plain. */
+        Optional<SSLSession> tls();
+
+        /**
+         * Tells the server who has sent the current request. The limits for strangers end, and the connection takes a place of that user.
+         * A user without any right waits here for a turn.
+         *
+         * @throws RequestException {@code OVERLOADED} when the port has no place for the user
+         */
+        void loggedIn(Session session) throws InterruptedException;
+
+        /**
+         * Runs CPU work on a platform thread, in turns with other users, and waits for the result. The work must not wait. What the work
+         * throws is thrown here.
+         */
+        <T> T compute(Supplier<T> work);
     }
 
-    HttpRequest with(Supplier<byte[]> content) {
-        return new HttpRequest(method, path, query, headers, content, peer);
-    }
-
-    /** The announced length of the body; {@link Long#MAX_VALUE} when that is no number. */
-    public long length() {
-        String length = headers.getOrDefault("content-length", "0");
-        return length.matches("\\d{1,18}") ? Long.parseLong(length) : Long.MAX_VALUE;
-    }
-
-    /** Whether it only reads. */
+    /** Whether the request only reads. */
     public boolean isGet() {
         return method.equals("GET") || method.equals("HEAD");
     }
@@ -77,31 +67,49 @@ public record HttpRequest(
         return headers.getOrDefault(name, "");
     }
 
-    /** The value of a parameter of the query, decoded. */
-    public Optional<String> parameter(String name) {
-        return Arrays.stream(query.split("&"))
-                .filter(pair -> pair.startsWith(name + "="))
-                .map(pair -> decoded(pair.substring(name.length() + 1)))
-                .findFirst();
+    /** Parses the query, in linear time. The values are decoded. Of a repeated name the first counts; a name without a value is left out. */
+    public Map<String, String> parameters() {
+        Map<String, String> all = new HashMap<>();
+        for (String pair : query.split("&")) {
+            int equals = pair.indexOf('=');
+            if (equals >= 0) {
+                all.putIfAbsent(
+                        pair.substring(0, equals),
+                        decoded(pair.substring(equals + 1).replace('+', ' ')));
+            }
+        }
+        return all;
     }
 
     /** The parts of the path between its slashes, decoded. */
     public List<String> segments() {
-        return Arrays.stream(path.split("/"))
-                .skip(1)
-                .map(part -> decoded(part.replace("+", "%2B")))
-                .toList();
+        return Arrays.stream(path.split("/")).skip(1).map(HttpRequest::decoded).toList();
     }
 
-    /** A percent sign that begins no escape stands for itself. */
+    /** A percent sign that begins no escape stands for itself, which the JDK's decoder refuses. */
     private static String decoded(String text) {
-        String utf8 = new String(text.getBytes(StandardCharsets.ISO_8859_1), UTF_8);
-        return URLDecoder.decode(utf8.replaceAll("%(?!\\p{XDigit}{2})", "%25"), UTF_8);
+        if (text.indexOf('%') < 0) {
+            return text;
+        }
+        byte[] bytes = text.getBytes(UTF_8);
+        ByteArrayOutputStream plain = new ByteArrayOutputStream(bytes.length);
+        for (int i = 0; i < bytes.length; i++) {
+            boolean isEscape = bytes[i] == '%'
+                    && i + 2 < bytes.length
+                    && HexFormat.isHexDigit(bytes[i + 1])
+                    && HexFormat.isHexDigit(bytes[i + 2]);
+            plain.write(
+                    isEscape
+                            ? 16 * HexFormat.fromHexDigit(bytes[i + 1]) + HexFormat.fromHexDigit(bytes[i + 2])
+                            : bytes[i]);
+            i += isEscape ? 2 : 0;
+        }
+        return plain.toString(UTF_8);
     }
 
     /** Without the headers, which may have a password. */
     @Override
     public String toString() {
-        return method + " " + Printable.text(path);
+        return Printable.text(method) + " " + Printable.text(path);
     }
 }

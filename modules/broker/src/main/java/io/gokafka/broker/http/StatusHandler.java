@@ -1,88 +1,84 @@
 package io.gokafka.broker.http;
 
 import io.gokafka.api.request.RequestContext;
-import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.Security;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Answers the requests of the status server: one method a path. Safe for use by several threads. */
-final class StatusHandler {
-    private static final System.Logger LOG = System.getLogger(StatusHandler.class.getName());
+/** Answers health probes and {@code /cluster}, and passes other paths to {@link StatusSource#page}. Safe for use by several threads. */
+public final class StatusHandler implements HttpHandler {
     private static final String DEFAULT_TRANSPORT = "grpc";
 
     private final StatusSource source;
     private final Security security;
+    private final KnownHosts hosts;
 
-    StatusHandler(StatusSource source, Security security) {
+    /** Makes it. */
+    public StatusHandler(StatusSource source, Security security, KnownHosts hosts) {
         this.security = security;
         this.source = source;
+        this.hosts = hosts;
     }
 
-    /** What a request gets; never an exception. */
-    HttpAnswer answer(HttpRequest request) {
-        try {
-            return switch (request.path()) {
-                case "/health/live", "/health/ready", "/cluster" -> resource(request);
-                default ->
-                    source.page(request)
-                            .map(page -> page.compressedFor(request))
-                            .orElseGet(() -> HttpAnswer.error(
-                                    "404 Not Found",
-                                    "there is nothing here; try /, /metrics, /health/live, /health/ready or /cluster"));
-            };
-        } catch (RequestException e) {
-            return HttpLogin.refusal(e, request);
-        } catch (InterruptedException _) {
-            return HttpAnswer.error("503 Service Unavailable", "the broker is shutting down");
-        } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "could not answer " + request, e);
-            return HttpAnswer.error("500 Internal Server Error", "internal error; the broker's log has the details");
-        }
-    }
-
-    private HttpAnswer resource(HttpRequest request) throws InterruptedException {
-        if (!request.isGet()) {
-            return HttpAnswer.onlyGet();
-        }
+    @Override
+    public Optional<HttpAnswer> answerAtOnce(HttpRequest request) {
         return switch (request.path()) {
-            case "/health/live" -> HttpAnswer.ok("ok\n");
-            case "/health/ready" -> ready();
-            default -> cluster(request);
+            case "/health/live" -> Optional.of(request.isGet() ? HttpAnswer.ok("ok\n") : HttpAnswer.onlyGet());
+            case "/health/ready" -> Optional.of(request.isGet() ? ready(request) : HttpAnswer.onlyGet());
+            default -> Optional.empty();
         };
     }
 
-    private HttpAnswer ready() {
+    /** A probe may come under any name. But remarks name topics, so they are only for who may see topics without a login. */
+    private HttpAnswer ready(HttpRequest request) {
         return switch (source.readiness()) {
-            case Readiness.Ready _ when security.isRequired() -> HttpAnswer.ok("ok\n"); // remarks name topics
+            case Readiness.Ready _ when security.isRequired() || !hosts.isKnown(request) -> HttpAnswer.ok("ok\n");
             case Readiness.Ready(List<String> remarks) ->
                 HttpAnswer.ok(
                         Stream.concat(Stream.of("ok"), remarks.stream()).collect(Collectors.joining("\n", "", "\n")));
-            case Readiness.NotReady(String reason) -> HttpAnswer.error("503 Service Unavailable", reason);
+            case Readiness.NotReady(String reason) -> HttpAnswer.error(503, reason);
         };
     }
 
-    private HttpAnswer cluster(HttpRequest request) throws InterruptedException {
-        RequestContext client = new HttpLogin(security).observer(request);
-        if (!wantsText(request)) {
-            return HttpAnswer.json(
-                    HttpAnswer.OK,
-                    ClusterDocument.json(source.cluster()
-                            .only(topic -> security.rights().has(client, Right.topic(Operation.DESCRIBE, topic)))));
+    @Override
+    public HttpAnswer answer(HttpRequest request) throws InterruptedException {
+        if (request.path().equals("/cluster")) {
+            return request.isGet() ? cluster(request) : HttpAnswer.onlyGet();
         }
-        String transport = request.parameter("transport").orElse(DEFAULT_TRANSPORT);
-        return HttpAnswer.ok(ClusterDocument.lines(source.cluster(), transport));
+        return source.page(request)
+                .map(page -> page.compressedFor(request))
+                .orElseGet(() -> HttpAnswer.error(
+                        404, "there is nothing here; try /, /metrics, /health/live, /health/ready or /cluster"));
     }
 
-    private static boolean wantsText(HttpRequest request) {
-        return request.parameter("format")
-                .map(format -> format.equals("text"))
-                .orElseGet(
-                        () -> request.header("accept").toLowerCase(Locale.ROOT).startsWith("text/plain"));
+    /** Brokers that join, and commands, ask in HTTP/1.0 under whatever name they were given. They need no topics. */
+    private HttpAnswer cluster(HttpRequest request) throws InterruptedException {
+        RequestContext client = new HttpLogin(security).observer(request);
+        boolean isUnknown = HttpLogin.isAnonymous(client) && !hosts.isKnown(request);
+        if (isUnknown && !request.isHttp10()) {
+            hosts.check(request);
+        }
+        return request.peer()
+                .compute(() -> document(
+                        request,
+                        source.cluster()
+                                .only(topic -> !isUnknown
+                                        && security.rights().has(client, Right.topic(Operation.DESCRIBE, topic)))));
+    }
+
+    private static HttpAnswer document(HttpRequest request, ClusterView cluster) {
+        Map<String, String> parameters = request.parameters();
+        boolean wantsText = parameters.containsKey("format")
+                ? parameters.get("format").equals("text")
+                : request.header("accept").toLowerCase(Locale.ROOT).startsWith("text/plain");
+        return wantsText
+                ? HttpAnswer.ok(ClusterDocument.lines(cluster, parameters.getOrDefault("transport", DEFAULT_TRANSPORT)))
+                : HttpAnswer.json(HttpAnswer.OK, ClusterDocument.json(cluster));
     }
 }

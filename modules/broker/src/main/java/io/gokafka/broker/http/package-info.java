@@ -1,4 +1,4 @@
-/** Health and cluster status over HTTP, for people, probes and brokers that join. */
+/** The HTTP port: the server, which is Jetty behind {@code HttpServer} and {@code HttpHandler}, with logins, JSON, health and {@code /cluster}. */
 @NullMarked
 package io.gokafka.broker.http;
 

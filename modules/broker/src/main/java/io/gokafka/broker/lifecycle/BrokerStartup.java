@@ -20,7 +20,9 @@ import io.gokafka.api.transport.TransportProvider;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.LoadedConfig;
-import io.gokafka.broker.http.HttpStatusServer;
+import io.gokafka.broker.http.HttpServer;
+import io.gokafka.broker.http.KnownHosts;
+import io.gokafka.broker.http.StatusHandler;
 import io.gokafka.broker.metrics.Meters;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.broker.request.RequestRouter;
@@ -109,8 +111,9 @@ public final class BrokerStartup {
     private void listen(StatusView status, BrokerSecurity security, Meters meters) {
         Requests guarded = meters.watch(security.guard(router, topics));
         OpenPorts open = security.openPorts();
-        HttpStatusServer http = parts.add(
-                "status server", HttpStatusServer.start(config.listeners().http(), status, security.ports()));
+        StatusHandler routes = new StatusHandler(status, security.ports(), KnownHosts.of(plugins.settings()));
+        HttpServer http =
+                parts.add("status server", HttpServer.start(config.listeners().http(), routes, security.ports()));
         for (TransportProvider provider : plugins.transports()) {
             TransportContext context = new TransportContext(
                     guarded,

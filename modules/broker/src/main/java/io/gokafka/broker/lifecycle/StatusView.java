@@ -47,8 +47,7 @@ final class StatusView implements StatusSource {
     public Optional<HttpAnswer> page(HttpRequest request) throws InterruptedException {
         Site pages = site;
         return pages == null
-                ? Optional.of(
-                        HttpAnswer.error("503 Service Unavailable", "the broker is starting up; try again in a moment"))
+                ? Optional.of(HttpAnswer.error(503, "the broker is starting up; try again in a moment"))
                 : pages.answer(request);
     }
 

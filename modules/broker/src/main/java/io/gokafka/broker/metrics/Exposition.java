@@ -62,11 +62,10 @@ final class Exposition {
     }
 
     HttpAnswer toAnswer() {
-        return openMetrics
-                ? HttpAnswer.of(
-                        HttpAnswer.OK,
-                        "application/openmetrics-text; version=1.0.0; charset=utf-8",
-                        text.append("# EOF\n").toString())
-                : HttpAnswer.of(HttpAnswer.OK, "text/plain; version=0.0.4; charset=utf-8", text.toString());
+        String type = openMetrics ? "application/openmetrics-text; version=1.0.0" : "text/plain; version=0.0.4";
+        return HttpAnswer.of(
+                HttpAnswer.OK,
+                type + "; charset=utf-8",
+                text.append(openMetrics ? "# EOF\n" : "").toString());
     }
 }

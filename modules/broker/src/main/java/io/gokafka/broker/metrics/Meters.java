@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,7 +121,7 @@ public final class Meters {
         return all;
     }
 
-    void writeTo(Exposition out) {
+    void writeTo(Exposition out, Predicate<String> isHiddenTopic) {
         Map<String, OfRequests> kinds = new TreeMap<>();
         requests.forEach((kind, counted) -> kinds.put(kind.getSimpleName(), counted));
         kinds.values().removeIf(counted -> counted.durations().isEmpty());
@@ -136,6 +137,7 @@ public final class Meters {
         out.gauge("gokafka_connections", "Open connections of clients.");
         connections.forEach((transport, count) -> out.add(count.sum(), "transport", transport));
         Map<String, DescribeUsage.Traffic> traffic = new TreeMap<>(traffic());
+        traffic.keySet().removeIf(isHiddenTopic);
         out.counter("gokafka_topic_records_in_total", "Records that clients have produced to this broker.");
         traffic.forEach((topic, counted) -> out.add(counted.recordsIn(), "topic", topic));
         out.counter("gokafka_topic_in_bytes_total", "Bytes of those records, as they are stored.");

@@ -8,11 +8,13 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.http.HttpAnswer;
 import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.survey.Denials;
 import io.gokafka.broker.survey.LocalUsage;
 import io.gokafka.broker.survey.Survey;
 import io.gokafka.broker.survey.Surveyor;
 import io.gokafka.broker.survey.TopicFigures;
 import java.util.Collection;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,12 +30,13 @@ public record MetricsPage(
         LocalUsage usage,
         BrokerSecurity security,
         LongSupplier elections) {
-    /** One at a time, as a large one takes megabytes. */
-    public synchronized HttpAnswer answer(HttpRequest request) {
+    /** The page without the topics and groups that the client is denied. A large page takes megabytes and CPU time. */
+    public HttpAnswer answer(HttpRequest request, Denials denials) {
+        Map<String, String> parameters = request.parameters();
         Exposition out = new Exposition(request.header("accept").contains("application/openmetrics-text"));
-        Survey survey = surveyor.latest();
-        boolean whole = isAsked(request, "cluster");
-        meters.writeTo(out);
+        Survey survey = denials.filter(surveyor.latest());
+        boolean whole = isAsked(parameters, "cluster");
+        meters.writeTo(out, denials::hidesTopic);
         ProcessMetrics.writeTo(out);
         broker(out);
         if (survey.time() > 0) {
@@ -44,7 +47,7 @@ public record MetricsPage(
         exporter.groups(survey.groups().values().stream()
                 .filter(group -> whole || group.coordinator().equals(self))
                 .toList());
-        if (isAsked(request, "partitions")) {
+        if (isAsked(parameters, "partitions")) {
             exporter.partitions(survey.partitions()
                     .filter(each -> each.isKnown() && (whole || each.isLedBy(self)))
                     .toList());
@@ -52,8 +55,8 @@ public record MetricsPage(
         return out.toAnswer();
     }
 
-    private static boolean isAsked(HttpRequest request, String parameter) {
-        String value = request.parameter(parameter).orElse("false");
+    private static boolean isAsked(Map<String, String> parameters, String parameter) {
+        String value = parameters.getOrDefault(parameter, "false");
         if (!value.matches("true|false")) {
             throw new RequestException(ErrorCode.INVALID_REQUEST, "the parameter " + parameter + " is true or false");
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class HttpBootstrapTest {
     @Test
     void addressesComeFromAStatusServer() {
-        try (HttpStatusServer server = HttpStatusServer.start(TestStatus.ANY_PORT, new TestStatus(), Security.OFF)) {
+        try (HttpServer server = TestStatus.serve(TestStatus.ANY_PORT, new TestStatus(), Security.OFF)) {
             assertEquals(
                     Optional.of(List.of(HostPort.parse("[::1]:9092"), HostPort.parse("[::1]:9091"))),
                     HttpBootstrap.addresses(server.boundAddress(), "grpc", Optional.empty()));

@@ -7,6 +7,8 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Bytes to a server, and what comes back. */
 final class RawHttp {
@@ -42,6 +44,29 @@ final class RawHttp {
         Socket socket = new Socket(address.host(), address.port());
         socket.setSoTimeout(PATIENCE_MILLIS);
         return socket;
+    }
+
+    /** Sends a request on an open connection, and reads one answer by its length. Empty text when the connection has ended. */
+    static String ask(Socket socket, String request) throws IOException {
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+        InputStream in = socket.getInputStream();
+        StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            int next = in.read();
+            if (next < 0) {
+                return head.toString();
+            }
+            head.append((char) next);
+        }
+        Matcher length = Pattern.compile("Content-Length: (\\d+)").matcher(head);
+        return head
+                + new String(
+                        in.readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0), StandardCharsets.UTF_8);
+    }
+
+    static String request(String line, String... headers) {
+        return line + " HTTP/1.1\r\nHost: test\r\n" + String.join("\r\n", headers)
+                + (headers.length == 0 ? "\r\n" : "\r\n\r\n");
     }
 
     static String status(String answer) {

@@ -3,21 +3,42 @@ package io.gokafka.broker.http;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.security.Security;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** A cluster of two brokers, the first of which is dead. */
 final class TestStatus implements StatusSource {
     static final HostPort ANY_PORT = HostPort.parse("127.0.0.1:0");
 
     volatile Readiness readiness = new Readiness.Ready();
-    volatile Runnable whenAskedForReadiness = () -> {};
+    volatile Runnable whenAskedForPage = () -> {};
+    volatile Security security = Security.OFF;
+
+    static HttpServer serve(HostPort address, StatusSource source, Security security) {
+        return HttpServer.start(
+                address, new StatusHandler(source, security, new KnownHosts(List.of("test"))), security);
+    }
+
+    /** {@code /echo} logs its client in and answers with the body. {@code /large} has 24 MiB. */
+    @Override
+    public Optional<HttpAnswer> page(HttpRequest request) throws InterruptedException {
+        if (!List.of("/echo", "/large").contains(request.path())) {
+            return request.path().startsWith("/names/")
+                    ? Optional.of(HttpAnswer.ok(request.segments() + " " + new TreeMap<>(request.parameters())))
+                    : Optional.empty();
+        }
+        String user = new HttpLogin(security).client(request).session().user();
+        whenAskedForPage.run();
+        byte[] body = request.path().equals("/echo") ? request.body().get() : new byte[24 << 20];
+        return Optional.of(new HttpAnswer(200, "text/plain", body, Map.of("User", user)));
+    }
 
     @Override
     public Readiness readiness() {
-        whenAskedForReadiness.run();
         return readiness;
     }
 

@@ -11,11 +11,20 @@ import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.security.access.Authorizer;
+import io.gokafka.broker.security.audit.Audit;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +98,30 @@ class TallyTest {
         List<String> attention = first(Map.of(A, usage(1, 1))).status().attention();
         assertTrue(attention.getFirst().startsWith("Broker b is down"), attention::toString);
         assertTrue(attention.getLast().startsWith("1 partition with a missing replica: orders-0"), attention::toString);
+    }
+
+    private static Denials denied(ResourceType type, String name) {
+        List<Acl> rules = List.of(new Acl(Acl.USER + "watcher", Acl.ANY, false, Operation.ALL, type, name, false));
+        return new Denials(
+                new Authorizer(
+                        SecurityMode.REQUIRED,
+                        Set.of(),
+                        () -> rules,
+                        new Audit(Optional.empty(), InstantSource.system())),
+                new RequestContext("http", "127.0.0.1:1").with(() -> "watcher"));
+    }
+
+    @Test
+    void onlyWhatARuleDeniesIsHidden() {
+        Survey survey = first(Map.of(A, usage(1, 100)));
+
+        assertEquals(survey, denied(ResourceType.TOPIC, "other").filter(survey));
+        assertEquals(
+                Map.of(), denied(ResourceType.GROUP, "billing").filter(survey).groups());
+        Denials orders = denied(ResourceType.TOPIC, "orders");
+        assertEquals(Map.of(), orders.filter(survey).topics());
+        assertEquals(List.of(0L), lags(orders.filter(survey)));
+        assertTrue(orders.attention(survey).getLast().startsWith("1 partition with a missing replica: (hidden). "));
     }
 
     @Test

@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
 
 /** The log of a broker: compact lines on standard error, and libraries heard only when something is wrong. */
 final class BrokerLog {
-    private static final List<String> LIBRARIES =
-            List.of("org.jgroups", "io.grpc", "io.netty", "com.google", "org.eclipse.jetty");
+    private static final List<String> LIBRARIES = List.of("org.jgroups", "io.grpc", "io.netty", "com.google");
 
     /** Held, as the JDK forgets the levels of loggers that nobody holds. */
     @SuppressWarnings("UnusedVariable")

@@ -12,7 +12,8 @@ export async function call(method, where, fields = {}, { signal, authorization =
   const response = await fetch(`api/v1/${where}${reads ? `?${new URLSearchParams(fields)}` : ''}`, {
     method,
     signal,
-    headers: { 'Gokafka-Console': '1', ...(authorization && { Authorization: authorization }) },
+    // With X-Requested-With, an answer of 401 has no challenge, so the browser opens no dialog of its own.
+    headers: { 'Gokafka-Console': '1', 'X-Requested-With': 'fetch', ...(authorization && { Authorization: authorization }) },
     body: reads ? undefined : JSON.stringify(fields),
   }).catch(() => {
     throw new Error('the broker does not answer; start it, or open the console of another broker');

@@ -1,14 +1,15 @@
 package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Tls;
-import io.gokafka.api.tls.TlsSocket;
 import io.gokafka.broker.disk.DiskSpace;
+import io.gokafka.broker.http.HttpHandler;
+import io.gokafka.broker.http.HttpServer;
 import io.gokafka.simulation.loader.Replaces;
 import io.gokafka.simulation.runtime.SimulatedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.SocketAddress;
 import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -16,30 +17,28 @@ import java.nio.file.attribute.FileAttribute;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Stand-ins for the sockets and files that a broker uses besides its plugins. The HTTP port never gets a connection. The small files of a
  * data directory are real, and are not synced.
  */
 public final class OperatingSystem {
-    private static final String SERVER_SOCKET = "io.gokafka.api.tls.TlsSocket$Server";
     private static final String FILE = "java.nio.channels.FileChannel";
     private static final long DISK_BYTES = 1L << 40;
 
     private OperatingSystem() {}
 
-    @Replaces(SERVER_SOCKET)
-    public static void bind(TlsSocket.Server socket, SocketAddress address, int backlog) {}
+    @Replaces("io.gokafka.broker.http.HttpServer")
+    public static HttpServer start(HostPort address, HttpHandler handler, Security security) {
+        return new HttpServer() {
+            @Override
+            public HostPort boundAddress() {
+                return new HostPort(address.host(), Machine.HTTP_PORT);
+            }
 
-    @Replaces(SERVER_SOCKET)
-    public static int getLocalPort(TlsSocket.Server socket) {
-        return Machine.HTTP_PORT;
-    }
-
-    @Replaces(SERVER_SOCKET)
-    public static TlsSocket accept(TlsSocket.Server socket) {
-        return new CompletableFuture<TlsSocket>().join();
+            @Override
+            public void close() {}
+        };
     }
 
     @Replaces("io.gokafka.broker.http.HttpBootstrap")

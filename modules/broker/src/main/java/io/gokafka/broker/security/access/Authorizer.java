@@ -81,6 +81,14 @@ public final class Authorizer implements Rights {
                         .isPresent();
     }
 
+    @Override
+    public boolean isDenied(RequestContext client, Right right) {
+        return !hasAll(client)
+                && index().deciding(client.session().user(), Hosts.of(client.remote()), right)
+                        .filter(acl -> !acl.allows())
+                        .isPresent();
+    }
+
     boolean writesSomeTopic(RequestContext client) {
         return hasAll(client) || index().writesSomeTopic(client.session().user(), Hosts.of(client.remote()));
     }

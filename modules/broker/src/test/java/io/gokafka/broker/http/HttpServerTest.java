@@ -14,14 +14,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
-class HttpStatusServerTest {
+@Timeout(60)
+class HttpServerTest {
     private final TestStatus status = new TestStatus();
-    private HttpStatusServer server = HttpStatusServer.start(TestStatus.ANY_PORT, status, Security.OFF);
+    private HttpServer server = TestStatus.serve(TestStatus.ANY_PORT, status, Security.OFF);
     private final HostPort address = server.boundAddress();
     private final List<Socket> sockets = new ArrayList<>();
 
@@ -58,7 +61,7 @@ class HttpStatusServerTest {
     void clusterIsJson() throws IOException {
         String answer = RawHttp.get(address, "/cluster");
 
-        assertTrue(answer.contains("Content-type: application/json; charset=utf-8"), answer);
+        assertTrue(answer.contains("Content-Type: application/json; charset=utf-8"), answer);
         assertEquals("""
             {"clusterId":"c-1","self":"node2","metadataLeader":null,"brokers":[\
             {"id":"node1","number":1,"alive":false,"endpoints":{"grpc":"[::1]:9091","http":"h:8080"}},\
@@ -95,6 +98,9 @@ class HttpStatusServerTest {
     void everyErrorIsPlainText() throws IOException {
         for (String request : List.of(
                 "GET /none HTTP/1.1\r\n\r\n",
+                "GET /none HTTP/1.0\r\nAccept: text/html\r\n\r\n",
+                "GET / HTTP/1.1\r\nHost: test\r\nAccept: text/html\r\nContent-Length: x\r\n\r\n",
+                "GET / HTTP/7.0\r\n\r\n",
                 "GET none HTTP/1.1\r\n\r\n",
                 "GET /a<script>b HTTP/1.1\r\n\r\n",
                 "DELETE /cluster HTTP/1.1\r\n\r\n",
@@ -104,7 +110,8 @@ class HttpStatusServerTest {
             String answer = RawHttp.exchange(address, request);
 
             assertTrue(answer.matches("(?s)HTTP/1.1 4[0-9]{2} [^<]+"), answer);
-            assertTrue(answer.contains("Content-type: text/plain; charset=utf-8\r\n"), answer);
+            assertTrue(answer.contains("Content-Type: text/plain; charset=utf-8\r\n"), answer);
+            assertFalse(answer.toLowerCase(Locale.ROOT).contains("jetty"), answer);
         }
     }
 
@@ -162,7 +169,7 @@ class HttpStatusServerTest {
 
     @Test
     void silentConnectionsMakeRoomForACheckOfHealth() throws IOException {
-        for (int i = 0; i < HttpLimits.MAX_CONNECTIONS + 50; i++) {
+        for (int i = 0; i < HttpLimits.ofPort().strangers() + 50; i++) {
             sockets.add(RawHttp.connect(address));
         }
         assertAlive();
@@ -170,30 +177,144 @@ class HttpStatusServerTest {
     }
 
     @Test
-    void connectionsAreBoundedAndComeFreeAgain() throws IOException {
+    void connectionsAreBoundedAndComeFreeAgainWhileProbesGetIn() throws IOException {
         Semaphore asked = new Semaphore(0);
         Semaphore mayAnswer = new Semaphore(0);
-        status.whenAskedForReadiness = () -> {
+        status.whenAskedForPage = () -> {
             asked.release();
             mayAnswer.acquireUninterruptibly();
         };
-        for (int i = 0; i < HttpLimits.connections(); i++) {
-            sockets.add(RawHttp.connect(address));
-            sockets.getLast()
-                    .getOutputStream()
-                    .write("GET /health/ready HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        for (int i = 0; i < HttpLimits.ofPort().connections(); i++) {
+            open().getOutputStream().write(RawHttp.request("GET /echo").getBytes(StandardCharsets.US_ASCII));
             asked.acquireUninterruptibly();
         }
-        assertEquals("", RawHttp.get(address, "/health/live"));
+        String refusal = RawHttp.get(address, "/cluster");
+        assertTrue(refusal.startsWith("HTTP/1.1 429") && refusal.contains("which is its limit"), refusal);
+        assertAlive();
+
         mayAnswer.release(sockets.size());
-        assertEquals('H', sockets.getFirst().getInputStream().read(), "who has asked keeps its place");
-        awaitAlive();
+        for (Socket each : sockets) {
+            String answer = RawHttp.ask(each, "");
+            assertEquals("HTTP/1.1 200 OK", RawHttp.status(answer), "who has asked keeps its place");
+            if (answer.contains("Connection: close")) {
+                each.close();
+            }
+        }
+        while (!RawHttp.get(address, "/cluster").contains(" 200 ")) {
+            Thread.onSpinWait();
+        }
+    }
+
+    @Test
+    void connectionsThatStayOpenAfterTheirAnswerKeepNoProbeOut() throws IOException {
+        for (int i = 0; i < HttpLimits.ofPort().strangers() + 50; i++) {
+            assertTrue(RawHttp.ask(open(), RawHttp.request("POST /health/live")).startsWith("HTTP/1.1 405"));
+        }
+        assertAlive();
+    }
+
+    @Test
+    void oneConnectionServesManyRequestsAlsoAfterErrors() throws IOException {
+        Socket socket = open();
+        String lines = "line\n".repeat(1000);
+        for (int i = 0; i < 200; i++) {
+            assertEquals("ok\n", RawHttp.body(RawHttp.ask(socket, RawHttp.request("GET /health/live"))));
+            assertEquals(
+                    lines,
+                    RawHttp.body(RawHttp.ask(socket, RawHttp.request("POST /echo", "Content-Length: 5000") + lines)));
+            assertTrue(RawHttp.ask(socket, RawHttp.request("POST /none", "Content-Length: 2") + "{}")
+                    .startsWith("HTTP/1.1 404"));
+        }
+    }
+
+    @Test
+    void pipelinedRequestsAreAnsweredInOrder() throws IOException {
+        Socket socket = open();
+        String two = RawHttp.request("GET /health/live") + RawHttp.request("POST /echo", "Content-Length: 1") + "x";
+        socket.getOutputStream().write(two.repeat(200).getBytes(StandardCharsets.US_ASCII));
+        for (int i = 0; i < 200; i++) {
+            assertEquals("ok\n", RawHttp.body(RawHttp.ask(socket, "")));
+            assertEquals("x", RawHttp.body(RawHttp.ask(socket, "")));
+        }
+    }
+
+    @Test
+    void bodyMayComeInChunksAndAfterContinue() throws IOException {
+        Socket socket = open();
+        String head = RawHttp.request("POST /echo", "Transfer-Encoding: chunked", "Expect: 100-continue");
+
+        assertEquals("HTTP/1.1 100 Continue", RawHttp.status(RawHttp.ask(socket, head)));
+        assertEquals(
+                "ab\n".repeat(20_000),
+                RawHttp.body(RawHttp.ask(socket, "3\r\nab\n\r\n".repeat(20_000) + "0\r\nSum: 1\r\n\r\n")));
+        assertEquals("ok\n", RawHttp.body(RawHttp.ask(socket, RawHttp.request("GET /health/live"))));
+    }
+
+    @Test
+    void refusalsNameTheirLimit() throws IOException {
+        String chunked = RawHttp.request("POST /echo", "Transfer-Encoding: chunked");
+        String mebibyte = "x".repeat(1 << 20);
+
+        refused(413, "2 MiB", RawHttp.request("POST /echo", "Content-Length: " + (9 << 20)) + mebibyte.repeat(9));
+        refused(413, "2 MiB", chunked + ("100000\r\n" + mebibyte + "\r\n").repeat(9) + "0\r\n\r\n");
+        refused(413, "2 MiB", RawHttp.request("POST /echo", "Content-Length: 9000000000", "Expect: 100-continue"));
+        refused(400, "chunks are malformed", chunked + "zz\r\n");
+        refused(431, "81920 bytes", RawHttp.request("GET /?" + "x".repeat(HttpLimits.MAX_HEAD_BYTES)));
+        refused(431, "81920 bytes", RawHttp.request("GET /", "X: " + "x".repeat(HttpLimits.MAX_HEAD_BYTES)));
+        refused(431, "64 headers", RawHttp.request("GET /health/live", "a:b\r\n".repeat(63) + "a:b"));
+    }
+
+    /** The head and the trailers never end, so only a count of lines while they arrive can refuse them. */
+    @Test
+    void parserDoesNotCollectThousandsOfHeadersOrTrailers() throws IOException {
+        String lines = "a:b\r\n".repeat(1000);
+
+        refused(431, "64 headers", "GET / HTTP/1.1\r\n" + lines);
+        refused(400, "64 trailers", RawHttp.request("POST /echo", "Transfer-Encoding: chunked") + "0\r\n" + lines);
+    }
+
+    @Test
+    void slowReadersCannotHoldMoreThanTheBudgetOfAnswers() throws IOException {
+        for (int i = 0; i < 2; i++) {
+            Socket slow = open();
+            slow.getOutputStream().write(RawHttp.request("GET /large").getBytes(StandardCharsets.US_ASCII));
+            assertEquals('H', slow.getInputStream().read());
+        }
+        refused(503, "too many large answers", RawHttp.request("GET /large"));
+        assertEquals(24 << 20, RawHttp.body(RawHttp.ask(sockets.getFirst(), "")).length());
+    }
+
+    @Test
+    void namesInPathsAndQueriesMayHaveAnyCharacter() throws IOException {
+        assertEquals(
+                "[names, a/b, .., 100%, x;y+z, ü, \\] {a=1 %, b=ü=&, c=}",
+                RawHttp.body(
+                        RawHttp.get(address, "/names/a%2Fb/%2E%2E/100%25/x;y+z/%C3%BC/%5C?a=1+%&a=2&b=ü=%26&c=&d")));
+    }
+
+    @Test
+    void probesNeedNoHostAndNoCarriageReturns() throws IOException {
+        assertEquals("ok\n", RawHttp.body(RawHttp.exchange(address, "GET /health/live HTTP/1.1\r\n\r\n")));
+        assertEquals("ok\n", RawHttp.body(RawHttp.exchange(address, "GET /health/ready HTTP/1.0\n\n")));
+    }
+
+    @Test
+    void unknownHostLearnsNoTopic() throws IOException {
+        status.readiness = new Readiness.Ready(List.of("t-0 does not work here"));
+        String other = " HTTP/1.1\r\nHost: other-site.example\r\n\r\n";
+
+        assertEquals("ok\nt-0 does not work here\n", RawHttp.body(RawHttp.get(address, "/health/ready")));
+        assertEquals("ok\n", RawHttp.body(RawHttp.ask(open(), "GET /health/ready" + other)));
+        refused(403, "console-hosts", "GET /cluster" + other);
+        refused(403, "console-hosts", "GET /cluster?format=text" + other);
+        String ofJoiner = RawHttp.exchange(address, "GET /cluster" + other.replace("1.1", "1.0"));
+        assertTrue(ofJoiner.contains("\"grpc\":\"[::1]:9092\"") && ofJoiner.endsWith("\"topics\":[]}\n"), ofJoiner);
     }
 
     @Test
     void sourceThatFailsGivesAnErrorAndNoStack() throws IOException {
         server.close();
-        server = HttpStatusServer.start(
+        server = TestStatus.serve(
                 TestStatus.ANY_PORT,
                 new StatusSource() {
                     @Override
@@ -210,14 +331,14 @@ class HttpStatusServerTest {
 
         String answer = RawHttp.get(server.boundAddress(), "/cluster");
 
-        assertEquals("HTTP/1.1 500 Internal Server Error", RawHttp.status(answer));
+        assertEquals("HTTP/1.1 500", answer.substring(0, 12));
         assertFalse(answer.contains("secret"), answer);
     }
 
     @Test
     void portInUseIsToldWithTheAddressAndWhatToDo() {
         String message = String.valueOf(
-                assertThrows(ConfigException.class, () -> HttpStatusServer.start(address, status, Security.OFF))
+                assertThrows(ConfigException.class, () -> TestStatus.serve(address, status, Security.OFF))
                         .getMessage());
 
         assertTrue(message.startsWith("cannot listen on http-addr " + address + ": "), message);
@@ -229,7 +350,7 @@ class HttpStatusServerTest {
         HostPort unknown = HostPort.parse("no-such-host.invalid:1");
 
         assertTrue(String.valueOf(
-                        assertThrows(ConfigException.class, () -> HttpStatusServer.start(unknown, status, Security.OFF))
+                        assertThrows(ConfigException.class, () -> TestStatus.serve(unknown, status, Security.OFF))
                                 .getMessage())
                 .contains("the host 'no-such-host.invalid' is unknown"));
     }
@@ -239,7 +360,7 @@ class HttpStatusServerTest {
         server.close();
         server.close();
 
-        server = HttpStatusServer.start(address, status, Security.OFF);
+        server = TestStatus.serve(address, status, Security.OFF);
         assertEquals(address, server.boundAddress());
     }
 
@@ -247,11 +368,13 @@ class HttpStatusServerTest {
         assertEquals("HTTP/1.1 200 OK", RawHttp.status(RawHttp.get(address, "/health/live")));
     }
 
-    private void awaitAlive() throws IOException {
-        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!RawHttp.get(address, "/health/live").contains(" 200 ") && System.nanoTime() < deadline) {
-            Thread.onSpinWait();
-        }
-        assertAlive();
+    private void refused(int code, String words, String request) throws IOException {
+        String answer = RawHttp.ask(open(), request);
+        assertTrue(answer.startsWith("HTTP/1.1 " + code) && answer.contains(words), answer);
+    }
+
+    private Socket open() throws IOException {
+        sockets.add(RawHttp.connect(address));
+        return sockets.getLast();
     }
 }

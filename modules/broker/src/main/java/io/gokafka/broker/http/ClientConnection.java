@@ -1,0 +1,180 @@
+package io.gokafka.broker.http;
+
+import io.gokafka.api.security.Admission;
+import io.gokafka.api.security.CpuThreads;
+import io.gokafka.api.security.PortLimits;
+import io.gokafka.api.security.Session;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+import org.eclipse.jetty.util.IO;
+import org.jspecify.annotations.Nullable;
+
+/** What the server knows of one connection: its place at the port's guard, its user and its deadline. Safe for use by several threads. */
+final class ClientConnection implements HttpRequest.Peer {
+    private static final CpuThreads CPU = new CpuThreads("HTTP requests");
+
+    /** A probe never logs in. Its connection ends by an answer's {@code Connection: close}, well before the guard would cut it. */
+    private static final long PROBE_NANOS = PortLimits.LOGIN_TIME.dividedBy(2).toNanos();
+
+    private static final int PROBE_BYTES = PortLimits.BYTES_BEFORE_LOGIN / 3;
+
+    private final GuardedConnector port;
+    private final SocketChannel channel;
+    private final Admission admission;
+    private final HeaderLines lines = new HeaderLines();
+    private final long acceptedNanos = System.nanoTime();
+    private final AtomicLong bytes = new AtomicLong(); // since the last login of a request
+    private volatile @Nullable SSLEngine tls;
+    private volatile long deadlineNanos = acceptedNanos + HttpLimits.HEAD_TIME.toNanos();
+    private volatile String user = "";
+
+    // Guarded by this.
+    private Closeable socket;
+    private @Nullable Thread worker;
+    private boolean isLoggedIn;
+    private boolean isClosed;
+
+    /** Takes a place among the port's strangers, which may close another stranger. */
+    ClientConnection(GuardedConnector port, SocketChannel channel, InetSocketAddress remote) {
+        this.port = port;
+        this.channel = channel;
+        socket = channel;
+        admission = port.guard().admitStranger(remote, this::close).orElseThrow();
+    }
+
+    /** From now on the end point has to be closed, not only its channel. */
+    synchronized void readBy(Closeable endPoint) throws IOException {
+        if (isClosed) {
+            throw new IOException("the connection is closed");
+        }
+        socket = endPoint;
+    }
+
+    Admission admission() {
+        return admission;
+    }
+
+    HeaderLines lines() {
+        return lines;
+    }
+
+    /** Who has sent the current request; empty text before its login. */
+    String user() {
+        return user;
+    }
+
+    void received(int count) throws IOException {
+        bytes.addAndGet(count);
+        if (!admission.received(count)) {
+            throw new IOException("the connection is closed");
+        }
+    }
+
+    void encryptedBy(SSLEngine engine) {
+        tls = engine;
+    }
+
+    void handshakeDone() {
+        admission.handshakeDone();
+        mustGoOnWithin(HttpLimits.HEAD_TIME);
+    }
+
+    @Override
+    public String remote() {
+        return admission.remote();
+    }
+
+    @Override
+    public Optional<SSLSession> tls() {
+        return Optional.ofNullable(tls).map(SSLEngine::getSession);
+    }
+
+    @Override
+    public void loggedIn(Session session) throws InterruptedException {
+        admission.loggedIn(session);
+        user = session.user();
+        synchronized (this) {
+            if (!isLoggedIn && !isClosed) {
+                isLoggedIn = true;
+                port.countLogin();
+            }
+        }
+        long unreserved = bytes.getAndSet(0);
+        if (admission.isWithoutRights()) {
+            Thread.sleep(admission.reserve(unreserved));
+        }
+    }
+
+    @Override
+    public <T> T compute(Supplier<T> work) {
+        return CPU.call(List.of(user), () -> {
+            Runnable charge = admission.isWithoutRights() ? admission.beginWork(0) : () -> {};
+            try {
+                return work.get();
+            } finally {
+                charge.run();
+            }
+        });
+    }
+
+    /** The current thread works on a request. The connection has no deadline of its own until {@link #answered}. */
+    synchronized void answering() {
+        worker = Thread.currentThread();
+        user = "";
+    }
+
+    /** The next request has to come in time. */
+    synchronized void answered() {
+        worker = null;
+        mustGoOnWithin(isLoggedIn ? HttpLimits.KEEP_ALIVE_TIME : HttpLimits.HEAD_TIME);
+    }
+
+    private void mustGoOnWithin(Duration time) {
+        deadlineNanos = System.nanoTime() + time.toNanos();
+    }
+
+    /** Whether the connection may stay open after the current answer. */
+    boolean mayStay() {
+        return admission.isStranger()
+                ? System.nanoTime() - acceptedNanos < PROBE_NANOS && bytes.get() < PROBE_BYTES
+                : port.hasRoomForIdle();
+    }
+
+    /** Nothing is logged: browsers and load balancers open connections that they never use. */
+    void closeIfOverdue() {
+        boolean isOverdue;
+        synchronized (this) {
+            isOverdue = worker == null && System.nanoTime() - deadlineNanos > 0;
+        }
+        if (isOverdue) {
+            close();
+        }
+    }
+
+    /** Idempotent. A login that waits is interrupted, so that the threads of evicted strangers do not pile up. */
+    void close() {
+        Closeable toClose;
+        synchronized (this) {
+            if (isClosed) {
+                return;
+            }
+            isClosed = true;
+            toClose = socket;
+            port.forget(channel, isLoggedIn);
+            if (worker != null && user.isEmpty()) {
+                worker.interrupt();
+            }
+        }
+        admission.closed();
+        IO.close(toClose);
+    }
+}

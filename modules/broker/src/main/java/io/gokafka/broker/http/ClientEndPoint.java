@@ -1,0 +1,64 @@
+package io.gokafka.broker.http;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.util.thread.Scheduler;
+
+/** A client's socket as Jetty reads it. It counts what arrives, and makes connections take turns. */
+final class ClientEndPoint extends SocketChannelEndPoint {
+    /** Jetty reads until the socket is empty, so a fast sender would keep a thread. After this much the socket plays empty. */
+    private static final int TURN_BYTES = 16 << 10;
+
+    private final ClientConnection client;
+    private final AtomicInteger readInTurn = new AtomicInteger();
+
+    ClientEndPoint(
+            ClientConnection client,
+            SocketChannel channel,
+            ManagedSelector selector,
+            SelectionKey key,
+            Scheduler scheduler) {
+        super(channel, selector, key, scheduler);
+        this.client = client;
+    }
+
+    /** The client behind an end point, plain or with TLS. */
+    static ClientConnection clientOf(EndPoint endPoint) {
+        return endPoint instanceof EndPoint.Wrapper tls ? clientOf(tls.unwrap()) : ((ClientEndPoint) endPoint).client;
+    }
+
+    @Override
+    public int fill(ByteBuffer buffer) throws IOException {
+        return client.tls().isPresent() ? fillInTurn(buffer) : client.lines().fill(buffer, this::fillInTurn);
+    }
+
+    private int fillInTurn(ByteBuffer buffer) throws IOException {
+        if (readInTurn.get() >= TURN_BYTES) {
+            return 0;
+        }
+        int count = super.fill(buffer);
+        if (count > 0) {
+            readInTurn.addAndGet(count);
+            client.received(count);
+        }
+        return count;
+    }
+
+    @Override
+    protected void needsFillInterest() {
+        readInTurn.set(0);
+        super.needsFillInterest();
+    }
+
+    @Override
+    public void onClose(Throwable cause) {
+        super.onClose(cause);
+        client.close();
+    }
+}

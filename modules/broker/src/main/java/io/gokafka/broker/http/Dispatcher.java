@@ -1,0 +1,42 @@
+package io.gokafka.broker.http;
+
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/** Takes requests from Jetty. A health probe is answered on Jetty's threads; any other request gets a virtual thread. */
+final class Dispatcher extends Handler.Abstract {
+    private final HttpHandler handler;
+    private final UserShares bodies = new UserShares(HttpLimits.BODIES_BYTES);
+    private final UserShares answers = new UserShares(HttpLimits.ANSWERS_BYTES);
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("http-request-", 0).factory());
+
+    Dispatcher(HttpHandler handler) {
+        this.handler = handler;
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback done) {
+        Exchange exchange = new Exchange(request, response, done, bodies);
+        Optional<HttpAnswer> ready = request.getHeaders().size() > HttpLimits.MAX_HEADERS
+                ? Optional.of(Refusals.largeHead())
+                : exchange.answerAtOnce(handler);
+        if (ready.isPresent() && !exchange.hasBody()) {
+            // Through the queue, so that a connection with many pipelined probes takes turns with the others.
+            request.getComponents().getExecutor().execute(() -> exchange.sendAtOnce(ready.get()));
+        } else {
+            threads.execute(() -> exchange.serve(ready, handler, answers));
+        }
+        return true;
+    }
+
+    /** Interrupts the requests in progress. */
+    void endRequests() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,172 @@
+package io.gokafka.broker.http;
+
+import io.gokafka.api.request.RequestException;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.QuietException;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/** One request and its answer, between Jetty's types and ours. For one thread at a time. */
+final class Exchange {
+    private static final System.Logger LOG = System.getLogger(Exchange.class.getName());
+
+    private final Response response;
+    private final Callback done;
+    private final ClientConnection client;
+    private final RequestBody body;
+    private final HttpRequest request;
+
+    Exchange(Request from, Response response, Callback done, UserShares bodies) {
+        this.response = response;
+        this.done = done;
+        client = clientOf(from);
+        client.lines().handedOn(from.getHeaders().size());
+        body = new RequestBody(from, client, bodies);
+        request = requestOf(from, body::read);
+    }
+
+    static ClientConnection clientOf(Request request) {
+        return ClientEndPoint.clientOf(
+                request.getConnectionMetaData().getConnection().getEndPoint());
+    }
+
+    static HttpRequest requestOf(Request from, Supplier<byte[]> body) {
+        Map<String, String> headers = new HashMap<>();
+        for (HttpField field : from.getHeaders()) {
+            headers.putIfAbsent(field.getLowerCaseName(), Objects.requireNonNullElse(field.getValue(), ""));
+        }
+        return new HttpRequest(
+                from.getMethod(),
+                Objects.requireNonNullElse(from.getHttpURI().getPath(), ""),
+                Objects.requireNonNullElse(from.getHttpURI().getQuery(), ""),
+                from.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_0,
+                headers,
+                body,
+                clientOf(from));
+    }
+
+    boolean hasBody() {
+        return !body.isRead();
+    }
+
+    Optional<HttpAnswer> answerAtOnce(HttpHandler handler) {
+        try {
+            return handler.answerAtOnce(request);
+        } catch (RuntimeException e) {
+            return Optional.of(failure(e));
+        }
+    }
+
+    /** Sends a small answer without waiting. */
+    void sendAtOnce(HttpAnswer answer) {
+        client.answered();
+        putHead(answer, response, client.mayStay());
+        response.write(true, ByteBuffer.wrap(answer.body()), done);
+    }
+
+    /** Asks the handler, unless the answer is {@code ready}, and sends the answer. Blocks. */
+    void serve(Optional<HttpAnswer> ready, HttpHandler handler, UserShares answers) {
+        client.answering();
+        boolean isSent = false;
+        try {
+            HttpAnswer answer = ready.isPresent() ? ready.get() : answer(handler);
+            int counted = answer.body().length > HttpLimits.SMALL_BYTES ? answer.body().length : 0;
+            Optional<UserShares.Share> memory = answers.takeAtOnce(client.user(), counted);
+            try {
+                answer = memory.isPresent()
+                        ? answer
+                        : HttpAnswer.error(503, "too many large answers are on their way; try again");
+                body.skipIfSmall();
+                send(answer);
+            } finally {
+                memory.ifPresent(UserShares.Share::close);
+            }
+            body.drain();
+            isSent = true;
+        } catch (InterruptedException | ExecutionException | TimeoutException | RuntimeException e) {
+            LOG.log(Level.DEBUG, () -> "the answer to " + request + " was not sent: " + e);
+        } finally {
+            client.answered();
+            if (isSent) {
+                done.succeeded();
+            } else {
+                client.close();
+                done.failed(new QuietException.Exception("the answer was not sent"));
+            }
+        }
+    }
+
+    private HttpAnswer answer(HttpHandler handler) throws InterruptedException {
+        try {
+            return handler.answer(request);
+        } catch (RuntimeException e) {
+            return failure(e);
+        } finally {
+            body.release();
+        }
+    }
+
+    private HttpAnswer failure(RuntimeException e) {
+        if (e instanceof RequestException refused) {
+            return HttpLogin.withChallenge(
+                    HttpAnswer.error(
+                            HttpAnswer.statusOf(refused.code()),
+                            refused.failure().message()),
+                    request);
+        }
+        LOG.log(Level.WARNING, "could not answer " + request, e);
+        return HttpAnswer.error(500, "internal error; the broker's log has the details");
+    }
+
+    /** In slices, as the JDK copies all that it is given into direct memory. */
+    private void send(HttpAnswer answer) throws InterruptedException, ExecutionException, TimeoutException {
+        // After 401 the client has to connect again, and so shows its certificate again.
+        putHead(answer, response, body.isRead() && answer.status() != 401 && client.mayStay());
+        long deadline = System.nanoTime() + HttpLimits.TRANSFER_TIME.toNanos();
+        byte[] all = answer.body();
+        int sent = 0;
+        do {
+            ByteBuffer slice = ByteBuffer.wrap(all, sent, Math.min(HttpLimits.SMALL_BYTES, all.length - sent));
+            sent += slice.remaining();
+            boolean isLast = sent == all.length;
+            CompletableFuture<?> written = all.length > HttpLimits.SMALL_BYTES
+                    ? client.compute(() -> write(slice, isLast))
+                    : write(slice, isLast);
+            var _ = written.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } while (sent < all.length);
+    }
+
+    private CompletableFuture<?> write(ByteBuffer slice, boolean isLast) {
+        Callback.Completable written = new Callback.Completable();
+        response.write(isLast, slice, written);
+        return written;
+    }
+
+    static void putHead(HttpAnswer answer, Response response, boolean keepsAlive) {
+        response.setStatus(answer.status());
+        HttpFields.Mutable headers = response.getHeaders();
+        headers.put(HttpHeader.CONTENT_TYPE, answer.type());
+        headers.put(HttpHeader.CONTENT_LENGTH, answer.body().length);
+        headers.put(HttpHeader.CACHE_CONTROL, "no-store");
+        headers.put("X-Content-Type-Options", "nosniff");
+        answer.headers().forEach(headers::put);
+        if (!keepsAlive) {
+            headers.put(HttpFields.CONNECTION_CLOSE);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.gokafka.broker.http;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.security.Security;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.util.logging.Logger;
+import org.eclipse.jetty.http.HttpCompliance;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.io.ArrayByteBufferPool;
+import org.eclipse.jetty.io.ByteBufferPool;
+import org.eclipse.jetty.io.RetainableByteBuffer;
+import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.DetectorConnectionFactory;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
+
+/** Sets Jetty up. Jetty's own threads accept, parse the heads of requests and answer health probes. They never wait for a client. */
+final class JettyServer implements HttpServer {
+    private static final System.Logger LOG = System.getLogger(JettyServer.class.getName());
+
+    /** Held, as the JDK forgets the level of a logger that nobody holds. */
+    private static final Logger JETTY_LOG = Logger.getLogger("org.eclipse.jetty");
+
+    /** One thread accepts, one selects, and two work. */
+    private static final int THREADS = 4;
+
+    /** The kernel drops connections beyond the backlog, and their clients try again only after a second. */
+    private static final int BACKLOG = 4096;
+
+    private static final int POOLED_BYTES = 1 << 20;
+    private static final int STOP_MILLIS = 2000;
+
+    private final Server server;
+    private final Dispatcher dispatcher;
+    private final HostPort boundAddress;
+
+    private JettyServer(Server server, Dispatcher dispatcher, HostPort boundAddress) {
+        this.server = server;
+        this.dispatcher = dispatcher;
+        this.boundAddress = boundAddress;
+    }
+
+    /** See {@link HttpServer#start}. */
+    static HttpServer listen(HostPort address, HttpHandler handler, Security security) {
+        if (JETTY_LOG.getLevel() == null) {
+            JETTY_LOG.setLevel(java.util.logging.Level.SEVERE); // Jetty warns of what strangers send, at any rate
+        }
+        ServerSocketChannel socket = bind(address);
+        Server server = new Server(threads(), new ScheduledExecutorScheduler("http-timer", true), buffers());
+        Dispatcher dispatcher = new Dispatcher(handler);
+        server.setHandler(dispatcher);
+        server.setErrorHandler(new Refusals(handler));
+        GuardedConnector connector = new GuardedConnector(server, security, protocols(security));
+        server.addConnector(connector);
+        JettyServer started = new JettyServer(
+                server, dispatcher, new HostPort(address.host(), socket.socket().getLocalPort()));
+        try {
+            connector.open(socket);
+            server.start();
+        } catch (Exception e) {
+            started.close();
+            connector.close();
+            throw new IllegalStateException("the HTTP server at " + address + " did not start", e);
+        }
+        return started;
+    }
+
+    private static QueuedThreadPool threads() {
+        QueuedThreadPool threads = new QueuedThreadPool(THREADS, THREADS);
+        threads.setName("http");
+        threads.setDaemon(true);
+        threads.setReservedThreads(0);
+        threads.setStopTimeout(STOP_MILLIS);
+        return threads;
+    }
+
+    /** In the heap only: strangers must not take the direct memory that records need. */
+    private static ByteBufferPool buffers() {
+        return new ByteBufferPool.Wrapper(new ArrayByteBufferPool(0, 4096, 32 << 10, 32, POOLED_BYTES, -1)) {
+            @Override
+            public RetainableByteBuffer.Mutable acquire(int size, boolean direct) {
+                return super.acquire(size, false);
+            }
+        };
+    }
+
+    private static ConnectionFactory[] protocols(Security security) {
+        HttpConnectionFactory http = new HttpConnectionFactory(configuration());
+        if (security.tls().isEmpty()) {
+            return new ConnectionFactory[] {http};
+        }
+        DetectorConnectionFactory detector =
+                new DetectorConnectionFactory(new TlsConnections(security.tls().get(), security, http));
+        detector.setInputBufferSize(16); // Jetty copies these first bytes into direct memory
+        return new ConnectionFactory[] {detector, http};
+    }
+
+    private static HttpConfiguration configuration() {
+        HttpConfiguration http = new HttpConfiguration();
+        http.setSendServerVersion(false);
+        http.setSendDateHeader(false);
+        http.setRequestHeaderSize(HttpLimits.MAX_HEAD_BYTES);
+        http.setHeaderCacheSize(0); // a cache for each connection
+        // No path names a file. Each segment is decoded alone, and the name of a group may have any character.
+        http.setUriCompliance(UriCompliance.UNSAFE);
+        // KnownHosts judges the header Host, and tells what to do.
+        http.setHttpCompliance(HttpCompliance.RFC7230.with(
+                "gokafka",
+                HttpCompliance.Violation.UNSAFE_HOST_HEADER,
+                HttpCompliance.Violation.MISMATCHED_AUTHORITY,
+                HttpCompliance.Violation.LF_HEADER_TERMINATION));
+        return http;
+    }
+
+    private static ServerSocketChannel bind(HostPort address) {
+        InetSocketAddress socketAddress = address.toSocketAddress();
+        if (socketAddress.isUnresolved()) {
+            throw new ConfigException("cannot listen on http-addr " + address + ": the host '" + address.host()
+                    + "' is unknown; give an address of this machine, as 127.0.0.1:8080");
+        }
+        try {
+            return bound(socketAddress);
+        } catch (BindException e) {
+            throw new ConfigException("cannot listen on http-addr " + address + ": " + e.getMessage()
+                    + "; stop the process that uses the port, or choose another address of this machine with"
+                    + " --http-addr");
+        } catch (IOException e) {
+            throw new ConfigException("cannot listen on http-addr " + address + ": " + e);
+        }
+    }
+
+    private static ServerSocketChannel bound(InetSocketAddress address) throws IOException {
+        ServerSocketChannel socket = ServerSocketChannel.open();
+        try {
+            socket.socket().bind(address, BACKLOG);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public HostPort boundAddress() {
+        return boundAddress;
+    }
+
+    @Override
+    public void close() {
+        boolean wasInterrupted = Thread.interrupted(); // Jetty would stop halfway
+        try {
+            server.stop();
+        } catch (Exception e) {
+            LOG.log(Level.WARNING, "the HTTP server did not stop cleanly: {0}", e.toString());
+        } finally {
+            dispatcher.endRequests();
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

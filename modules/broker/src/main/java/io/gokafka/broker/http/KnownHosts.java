@@ -1,0 +1,60 @@
+package io.gokafka.broker.http;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.config.BrokerConfig;
+import io.gokafka.broker.config.MonitoringKeys;
+import io.gokafka.broker.group.text.Printable;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * The names under which the broker answers without a login. Any web page can point its own name at the broker's address, and then read
+ * the answers (DNS rebinding). The browser still sends that name in the header {@code Host}. Immutable.
+ */
+public final class KnownHosts {
+    private static final Pattern PORT = Pattern.compile(":\\d{1,5}$");
+    private static final Pattern ADDRESS = Pattern.compile("[0-9.]*|\\[[0-9a-fA-F:.]+]");
+
+    private final Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+    /** These names, {@code localhost} and all IP addresses. */
+    KnownHosts(Collection<String> names) {
+        this.names.add("localhost");
+        this.names.addAll(names);
+    }
+
+    /** The broker's own names, and those of {@code console-hosts}. */
+    public static KnownHosts of(Settings settings) {
+        BrokerConfig.Listeners listeners = BrokerConfig.from(settings).listeners();
+        KnownHosts hosts = new KnownHosts(List.of(
+                listeners.http().host(),
+                listeners.httpAdvertised(listeners.http()).host()));
+        hosts.names.addAll(settings.get(MonitoringKeys.CONSOLE_HOSTS));
+        return hosts;
+    }
+
+    /** Whether a request names the broker by a known name, by an address, or not at all. */
+    boolean isKnown(HttpRequest request) {
+        String host = host(request);
+        return names.contains(host) || ADDRESS.matcher(host).matches();
+    }
+
+    /** Throws {@link RequestException} for an unknown name. */
+    public void check(HttpRequest request) {
+        if (!isKnown(request)) {
+            throw new RequestException(
+                    ErrorCode.CLUSTER_DENIED,
+                    "this broker is not known as '" + Printable.text(host(request))
+                            + "': use its address, or add the name to console-hosts");
+        }
+    }
+
+    private static String host(HttpRequest request) {
+        return PORT.matcher(request.header("host")).replaceFirst("");
+    }
+}

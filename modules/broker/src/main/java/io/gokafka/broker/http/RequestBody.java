@@ -1,0 +1,153 @@
+package io.gokafka.broker.http;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.Trailers;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.BufferUtil;
+
+/** The body of one request, with a length or in chunks. For one virtual thread, which only waits: decoding runs on platform threads. */
+final class RequestBody {
+    private final Request request;
+    private final ClientConnection client;
+    private final UserShares memory;
+    private Optional<UserShares.Share> share = Optional.empty();
+    private long count;
+    private boolean isRead;
+    private boolean isBegun;
+    private boolean isBroken;
+
+    RequestBody(Request request, ClientConnection client, UserShares memory) {
+        this.request = request;
+        this.client = client;
+        this.memory = memory;
+        isRead = request.getLength() <= 0 && !request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING);
+    }
+
+    /** Whether nothing is left to read. */
+    boolean isRead() {
+        return isRead;
+    }
+
+    /** Waits for the whole body. Throws {@link RequestException} when it is too large, too slow or malformed. */
+    byte[] read() {
+        checkSize(request.getLength());
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        readAll(content -> {
+            checkSize(count);
+            if (count > HttpLimits.SMALL_BYTES && share.isEmpty()) {
+                reserve();
+            }
+            all.writeBytes(BufferUtil.toArray(content));
+        });
+        return all.toByteArray();
+    }
+
+    private static void checkSize(long bytes) {
+        if (bytes > HttpLimits.MAX_BODY_BYTES) {
+            throw new RequestException(
+                    ErrorCode.RECORD_TOO_LARGE, "a request may have 2 MiB; write larger records by 'gokafka produce'");
+        }
+    }
+
+    private void reserve() {
+        long length = request.getLength() < 0 ? HttpLimits.MAX_BODY_BYTES : request.getLength();
+        share = memory.takeAtOnce(client.user(), length);
+        if (share.isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED,
+                    "large requests may hold " + (HttpLimits.BODIES_BYTES >> 20)
+                            + " MiB together, and those of one user half of that; try again");
+        }
+    }
+
+    /** Gives the body's memory back. */
+    void release() {
+        share.ifPresent(UserShares.Share::close);
+        share = Optional.empty();
+    }
+
+    /** Throws a small body away that nobody has asked for, so that the connection can be used again. */
+    void skipIfSmall() {
+        if (request.getLength() >= 0 && request.getLength() <= HttpLimits.SMALL_BYTES) {
+            drain();
+        }
+    }
+
+    /** Throws the rest away. A connection that is closed with unread bytes may take the answer with it. */
+    void drain() {
+        boolean waitsForContinue = !isBegun && request.getHeaders().contains(HttpHeader.EXPECT);
+        if (isBroken || waitsForContinue) {
+            return;
+        }
+        try {
+            readAll(_ -> checkSize(count - HttpLimits.MAX_DRAINED_BYTES));
+        } catch (RequestException _) {
+            isBroken = true; // the connection is closed after the answer
+        }
+    }
+
+    private void readAll(Consumer<ByteBuffer> taker) {
+        long deadline = System.nanoTime() + HttpLimits.TRANSFER_TIME.toNanos();
+        while (!isRead) {
+            isBegun = true;
+            CountDownLatch more = client.compute(() -> readAvailable(taker));
+            try {
+                if (!more.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+                        || (!isRead && System.nanoTime() - deadline > 0)) {
+                    throw broken("the body did not arrive within " + HttpLimits.TRANSFER_TIME.toSeconds() + " s");
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw broken("the body did not arrive: the connection is being closed");
+            }
+        }
+    }
+
+    /** The result opens when there is more to read, or nothing more. */
+    private CountDownLatch readAvailable(Consumer<ByteBuffer> taker) {
+        for (Content.Chunk chunk = request.read(); chunk != null; chunk = request.read()) {
+            take(chunk, taker);
+            if (isRead) {
+                return new CountDownLatch(0);
+            }
+        }
+        CountDownLatch more = new CountDownLatch(1);
+        request.demand(more::countDown);
+        return more;
+    }
+
+    private void take(Content.Chunk chunk, Consumer<ByteBuffer> taker) {
+        if (Content.Chunk.isFailure(chunk)) {
+            throw broken(
+                    client.lines().isExceeded()
+                            ? "a body may have " + HttpLimits.MAX_HEADERS + " trailers"
+                            : "the body did not arrive: it ends early, or its chunks are malformed");
+        }
+        try {
+            if (chunk instanceof Trailers trailers) {
+                client.lines().handedOn(trailers.getTrailers().size());
+            } else {
+                client.lines().handedOn(chunk.getByteBuffer());
+            }
+            count += chunk.remaining();
+            isRead = chunk.isLast();
+            taker.accept(chunk.getByteBuffer());
+        } finally {
+            chunk.release();
+        }
+    }
+
+    private RequestException broken(String why) {
+        isBroken = true;
+        return new RequestException(ErrorCode.INVALID_REQUEST, why);
+    }
+}

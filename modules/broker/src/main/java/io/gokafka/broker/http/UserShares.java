@@ -1,0 +1,83 @@
+package io.gokafka.broker.http;
+
+import io.gokafka.api.security.Session;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * A bounded amount, such as memory or turns, that the requests of all users share. One user gets half of it at most, so one user cannot
+ * keep the others out. There are two exceptions. A user that holds nothing may take any amount. Clients without a login are not told
+ * apart, so they may take all.
+ *
+ * <p>Safe for use by several threads.
+ */
+public final class UserShares {
+    /** What one request holds. Close it once. */
+    public interface Share extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    private final long total;
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private final Condition freed = lock.newCondition();
+    private final Map<String, Long> byUser = new HashMap<>();
+    private long taken;
+
+    /** Makes one of which nothing is taken. */
+    public UserShares(long total) {
+        this.total = total;
+    }
+
+    /** Takes an amount, or the total if that is less. Empty when there is no room. */
+    Optional<Share> takeAtOnce(String user, long wanted) {
+        long amount = Math.min(wanted, total);
+        if (amount == 0) {
+            return Optional.of(() -> {});
+        }
+        lock.lock();
+        try {
+            long held = byUser.getOrDefault(user, 0L);
+            boolean isWithinHalf = held == 0 || held + amount <= total / 2 || user.equals(Session.ANONYMOUS.user());
+            if (taken + amount > total || !isWithinHalf) {
+                return Optional.empty();
+            }
+            taken += amount;
+            byUser.put(user, held + amount);
+            return Optional.of(() -> giveBack(user, amount));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Takes an amount, and waits for room. Empty when there was none in time. */
+    public Optional<Share> take(String user, long amount, Duration patience) throws InterruptedException {
+        lock.lock();
+        try {
+            long left = patience.toNanos();
+            Optional<Share> share = takeAtOnce(user, amount);
+            while (share.isEmpty() && left > 0) {
+                left = freed.awaitNanos(left);
+                share = takeAtOnce(user, amount);
+            }
+            return share;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void giveBack(String user, long amount) {
+        lock.lock();
+        try {
+            taken -= amount;
+            byUser.computeIfPresent(user, (_, held) -> held == amount ? null : held - amount);
+            freed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+}
