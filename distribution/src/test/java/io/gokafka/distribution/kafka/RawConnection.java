@@ -1,5 +1,6 @@
 package io.gokafka.distribution.kafka;
 
+import io.gokafka.api.HostPort;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -30,8 +31,12 @@ final class RawConnection implements AutoCloseable {
     }
 
     RawConnection(String address, SocketFactory sockets) throws IOException {
-        int colon = address.lastIndexOf(':');
-        socket = sockets.createSocket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+        this(sockets.createSocket(
+                HostPort.parse(address).host(), HostPort.parse(address).port()));
+    }
+
+    RawConnection(Socket socket) throws IOException {
+        this.socket = socket;
         socket.setSoTimeout(30_000);
         out = new DataOutputStream(socket.getOutputStream());
         in = new DataInputStream(socket.getInputStream());
