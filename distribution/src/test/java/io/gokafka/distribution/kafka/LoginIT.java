@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -73,7 +74,9 @@ class LoginIT {
                 RawConnection kerberos = cluster.raw()) {
             asking.send(ApiKeys.METADATA, (short) 9, new MetadataRequestData());
             assertTrue(asking.isClosedByBroker());
-            large.sendBytes(new byte[] {0, 1, 0, 0, 0, 36});
+            large.sendBytes(new byte[] {0, 2, 0, 0, 0, 36, 0, 1, 0, 0, 0, 0}); // the start of a login of 128 KiB
+            String refusal = new SaslAuthenticateResponseData(large.receive((short) 0), (short) 1).errorMessage();
+            assertTrue(refusal.contains("at most 65536 bytes"), refusal);
             assertTrue(large.isClosedByBroker());
             var answer = new SaslHandshakeResponseData(
                     kerberos.call(

@@ -99,12 +99,13 @@ final class FrameReader {
 
     /** Returns when the request is no SaslAuthenticate. The first bytes of TLS or HTTP claim a size of 16 MiB or more. */
     private void refuseLargeLogin() throws IOException {
-        if (nextSize() >> 24 == 0 && fillAhead(Integer.BYTES + FrameLimits.LEAST_BYTES)) {
-            ByteBuffer start = ahead.duplicate();
-            int size = start.getInt();
-            if (start.getShort() == ApiKeys.SASL_AUTHENTICATE.id) {
-                throw new LargeLoginException(size, start.getShort(), start.getInt());
-            }
+        if (nextSize() >> 24 == 0
+                && fillAhead(Integer.BYTES + Short.BYTES)
+                && ahead.getShort(ahead.position() + Integer.BYTES) == ApiKeys.SASL_AUTHENTICATE.id
+                && fillAhead(Integer.BYTES + FrameLimits.LEAST_BYTES)) {
+            int size = ahead.getInt();
+            ahead.getShort();
+            throw new LargeLoginException(size, ahead.getShort(), ahead.getInt());
         }
     }
 
