@@ -8,7 +8,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** The socket of one {@link Listener}, and the virtual thread that accepts its connections. Safe for use by several threads. */
+/** The socket of one {@link Listener}, and the thread that accepts its connections. Safe for use by several threads. */
 final class Acceptor {
     private static final System.Logger LOG = System.getLogger(Acceptor.class.getName());
 
@@ -28,8 +28,9 @@ final class Acceptor {
         bound = new HostPort(listener.address().host(), Listening.port(server));
     }
 
+    /** The thread is a platform thread: in a flood of connections it never waits, and would keep a carrier from Raft. */
     void start(Connections connections) {
-        Thread.ofVirtual().name(listener.endpoint() + "-accept").start(() -> accept(connections));
+        Thread.ofPlatform().daemon().name(listener.endpoint() + "-accept").start(() -> accept(connections));
     }
 
     private void accept(Connections connections) {

@@ -38,6 +38,9 @@ final class Signpost {
     /** What a client still sends is read for so long: were it left, the connection's reset could overtake the answer. */
     private static final Duration LISTENING = Duration.ofSeconds(2);
 
+    /** Bytes that are read and dropped meanwhile. A fast sender never lets a read wait, and would keep the thread's carrier. */
+    private static final int MOST_DROPPED = 2 << 20;
+
     private final Requests broker;
     private final Map<ForeignProtocol, StrangersLog> logs;
 
@@ -73,14 +76,17 @@ final class Signpost {
 
     static void awaitEnd(Socket socket) throws IOException {
         long deadline = System.nanoTime() + LISTENING.toNanos();
-        byte[] rest = new byte[1024];
+        byte[] rest = new byte[16 << 10];
+        int dropped = 0;
         InputStream in = socket.getInputStream();
         long left = LISTENING.toMillis();
-        while (left > 0) {
+        while (left > 0 && dropped < MOST_DROPPED) {
             socket.setSoTimeout((int) left);
-            if (in.read(rest) < 0) {
+            int count = in.read(rest);
+            if (count < 0) {
                 return;
             }
+            dropped += count;
             left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
         }
     }
