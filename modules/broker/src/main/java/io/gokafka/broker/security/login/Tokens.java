@@ -44,8 +44,8 @@ final class Tokens {
     private static final String INVALID = "the token is not valid: ";
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
-    /** RFC 7519, RFC 9068 and SPIFFE's JWT-SVID. Other types, as {@code logout+jwt}, are not meant for a login (RFC 8725, section 3.11). */
-    private static final Set<String> TYPES = Set.of("jwt", "at+jwt", "jose");
+    /** RFC 7519, RFC 9068, SPIFFE's JWT-SVID, and Okta. Other types, as {@code logout+jwt}, are not meant for a login (RFC 8725, section 3.11). */
+    private static final Set<String> TYPES = Set.of("jwt", "at+jwt", "jose", "okta-internal-at+jwt");
 
     private final JWKSource<SecurityContext> keys;
     private final List<String> issuers;
@@ -109,8 +109,7 @@ final class Tokens {
         if (header.getType() != null
                 && !TYPES.contains(
                         header.getType().getType().toLowerCase(Locale.ROOT).replaceFirst("^application/", ""))) {
-            throw invalid("its typ is " + quoted(header.getType()) + "; allowed are JWT, at+jwt and JOSE."
-                    + " With Okta, take the token from a custom authorization server");
+            throw invalid("its typ is " + quoted(header.getType()) + "; allowed are JWT, at+jwt and JOSE. Send an access token");
         }
         if (header.getCriticalParams() != null && !header.getCriticalParams().isEmpty()) {
             throw invalid("its header has critical extensions (crit), and the broker knows none");

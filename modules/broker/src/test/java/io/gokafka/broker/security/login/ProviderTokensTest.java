@@ -71,6 +71,7 @@ class ProviderTokensTest {
                 "{'typ':'JWT','alg':'RS256','x5t':'1','kid':'1'}",
                 "{'alg':'RS256','typ' : 'at+jwt','kid' : '1'}",
                 "{'alg':'RS256','typ':'application/at+JWT','kid':'1'}",
+                "{'alg':'RS256','typ':'application/okta-internal-at+jwt','kid':'1'}",
                 "{'alg':'RS256','typ':'JOSE'}",
                 "{'alg':'RS256','typ':'JWT','kid':'svid'}",
                 "{'alg':'EdDSA','typ':'JWT','kid':'ed'}")) {
