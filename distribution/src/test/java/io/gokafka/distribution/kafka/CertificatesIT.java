@@ -29,6 +29,9 @@ import java.util.function.Function;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +79,41 @@ class CertificatesIT {
         }
         cluster.awaitLine("the subject 'CN=broker' is not that of a broker");
         cluster.awaitLine("raft-addr without TLS");
+    }
+
+    @Test
+    void aRevokedCertificateLosesItsOpenConnections() throws Exception {
+        String topic = cluster.admin().topic(1);
+        String user = cluster.user(topic);
+        cluster.gokafka("secure", "certificate", user);
+        ClientSecurity security = ClientConfig.of("unused:1")
+                .withSecurityOf(cluster.folder.resolve("clients/" + user + ".properties"))
+                .security()
+                .orElseThrow();
+        try (RawConnection asking =
+                new RawConnection(sslListener(), security.tls().getSocketFactory())) {
+            assertEquals(1, topicsSeenBy(asking));
+            cluster.gokafka("secure", "revoke", user);
+            Await.until("the certificate is refused", Kafka.PATIENCE, () -> topicsSeenBy(asking) == 0);
+            assertTrue(asking.isClosedByBroker());
+        }
+        Image.Result refused = cluster.attempt(
+                "topics",
+                "list",
+                "--command-config",
+                "secure/clients/" + user + ".properties",
+                "-b",
+                cluster.brokers.node(0).grpc());
+        assertNotEquals(0, refused.exit(), refused::toString);
+        cluster.awaitLine("CN=" + user, "is revoked");
+    }
+
+    private static int topicsSeenBy(RawConnection connection) throws IOException {
+        short version = 1;
+        return new MetadataResponseData(
+                        connection.call(ApiKeys.METADATA, version, new MetadataRequestData().setTopics(null)), version)
+                .topics()
+                .size();
     }
 
     @Test

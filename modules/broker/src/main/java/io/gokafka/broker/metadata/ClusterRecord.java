@@ -152,15 +152,16 @@ public sealed interface ClusterRecord {
      * A user has these credentials from now on.
      *
      * @param credentials none when it is deleted
-     * @param isInitial whether it also stands in the brokers' file of initial users: its deletion must be remembered then
+     * @param isRemembered whether a deletion is remembered: the user stands in the brokers' file of initial users, or may have a
+     *     certificate
      * @param change how the credentials were set; empty below {@link FeatureLevel#ACCOUNTS}, and when the user is deleted
      */
     record UserChanged(
-            String name, List<ScramCredential> credentials, boolean isInitial, Optional<PasswordChange> change)
+            String name, List<ScramCredential> credentials, boolean isRemembered, Optional<PasswordChange> change)
             implements ClusterRecord {
         /** As earlier versions write it. */
-        public UserChanged(String name, List<ScramCredential> credentials, boolean isInitial) {
-            this(name, credentials, isInitial, Optional.empty());
+        public UserChanged(String name, List<ScramCredential> credentials, boolean isRemembered) {
+            this(name, credentials, isRemembered, Optional.empty());
         }
     }
 

@@ -68,7 +68,7 @@ final class SecurityCodec {
         for (ScramCredential credential : change.credentials()) {
             out.writeUTF(credential.encoded());
         }
-        out.writeBoolean(change.isInitial());
+        out.writeBoolean(change.isRemembered());
         if (change.change().isEmpty()) {
             return RecordKind.USER_CHANGED;
         }

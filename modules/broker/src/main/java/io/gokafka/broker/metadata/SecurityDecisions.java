@@ -82,13 +82,17 @@ public final class SecurityDecisions {
         checkExistence(
                 request,
                 before.credentials().stream().map(ScramCredential::mechanism).toList());
-        checkRoom(users.size() + (users.containsKey(name) ? 0 : 1), "users");
+        int deleted = (int) users.values().stream().filter(List::isEmpty).count();
+        checkRoom(users.size() - deleted + (users.getOrDefault(name, List.of()).isEmpty() ? 1 : 0), "users");
         Password after = before.after(request, nowMillis);
         Optional<PasswordChange> change =
                 after.change().filter(_ -> state.level().includes(FeatureLevel.ACCOUNTS));
+        // Kafka's clients delete credentials and not users, so they leave `exists` empty. Their user may go on with a
+        // certificate.
+        boolean deletesUser = after.credentials().isEmpty() && request.exists().orElse(false);
+        boolean isRemembered = !initial.isEmpty() || (deletesUser && deleted < MAX_ENTRIES);
         return ClusterDecisions.decision(
-                List.of(new UserChanged(name, after.credentials(), !initial.isEmpty(), change)),
-                new AlterUser.Result());
+                List.of(new UserChanged(name, after.credentials(), isRemembered, change)), new AlterUser.Result());
     }
 
     private static void checkExistence(AlterUser request, List<ScramMechanism> present) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  * Users, rules and quotas at one moment. Immutable, and the same object until one of them changes.
  *
  * @param acls the rules, oldest first
- * @param users credentials by user; an empty list stands for an initial user that was deleted
+ * @param users credentials by user; an empty list stands for a user that was deleted
  * @param passwordChanges how the credentials were set, by user; a user that an earlier version has stored is missing
  * @param quotas limits by entity; none is empty
  */

@@ -34,7 +34,7 @@ final class SecurityState {
     void apply(UserChanged change) {
         published = null;
         passwordChanges.compute(change.name(), (_, _) -> change.change().orElse(null));
-        if (change.credentials().isEmpty() && !change.isInitial()) {
+        if (change.credentials().isEmpty() && !change.isRemembered()) {
             users.remove(change.name());
         } else {
             users.put(change.name(), change.credentials());

@@ -82,6 +82,7 @@ public final class BrokerSecurity implements AutoCloseable {
                 mode,
                 settings.get(SecurityKeys.SUPER_USERS),
                 () -> image.get().security().acls(),
+                users::isDeleted,
                 audit);
         quotas = new ClientQuotas(
                 () -> image.get().security().quotas(),

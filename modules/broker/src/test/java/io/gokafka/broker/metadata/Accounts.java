@@ -50,6 +50,11 @@ public final class Accounts {
         alter(new AlterUser("ann", List.of(), List.of(mechanism), Optional.empty()));
     }
 
+    /** As {@code gokafka users delete}. */
+    public void deleteUser() {
+        alter(new AlterUser("ann", List.of(), List.of(ScramMechanism.values()), Optional.of(true)));
+    }
+
     /** As {@code gokafka users password}. */
     public void changePassword(String password) {
         List<ScramCredential> set = new ArrayList<>();

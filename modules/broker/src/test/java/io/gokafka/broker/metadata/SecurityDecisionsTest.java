@@ -3,6 +3,7 @@ package io.gokafka.broker.metadata;
 import static io.gokafka.api.security.ScramMechanism.SHA_256;
 import static io.gokafka.api.security.ScramMechanism.SHA_512;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +14,9 @@ import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.broker.security.login.Users;
 import io.gokafka.broker.state.FeatureLevel;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +64,22 @@ class SecurityDecisionsTest {
             accounts.delete(mechanism);
             assertEquals(List.of(), mechanisms(accounts));
         }
+    }
+
+    @Test
+    void aDeletedUserIsRememberedButADeletedCredentialIsNot() {
+        Users users = new Users(Map.of(), accounts::image);
+        accounts.set("old", SHA_512);
+        accounts.delete(SHA_512);
+        assertFalse(users.isDeleted("ann"));
+        accounts.set("old", SHA_512);
+        accounts.deleteUser();
+        assertTrue(users.isDeleted("ann"));
+        assertEquals(List.of(), users.names());
+        assertFalse(new Users(Map.of("ann", ScramCredential.allOf("first", new SecureRandom())), accounts::image)
+                .isDeleted("ann"));
+        accounts.set("new", SHA_512);
+        assertFalse(users.isDeleted("ann"));
     }
 
     @Test

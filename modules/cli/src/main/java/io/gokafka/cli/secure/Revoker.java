@@ -4,6 +4,7 @@ import io.gokafka.api.tls.KeyFile;
 import io.gokafka.cli.error.CliException;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -66,6 +67,13 @@ public final class Revoker {
     public Path revoke(Collection<BigInteger> serials, Instant now) throws IOException {
         checkNotInUse(serials);
         Path file = folder.path().resolve("revoked.pem");
+        try (FileChannel _ = folder.lock()) {
+            add(serials, file, now);
+        }
+        return file;
+    }
+
+    private void add(Collection<BigInteger> serials, Path file, Instant now) throws IOException {
         SortedMap<BigInteger, Instant> revoked = new TreeMap<>();
         StringBuilder text = new StringBuilder();
         for (X509CRL list : Files.exists(file) ? KeyFile.read(file, "").revocationLists() : List.<X509CRL>of()) {
@@ -80,7 +88,6 @@ public final class Revoker {
         }
         serials.forEach(serial -> revoked.putIfAbsent(serial, now));
         SecureFolder.write(file, text + Templates.pem("X509 CRL", RevocationList.sign(authority, revoked, now)));
-        return file;
     }
 
     /** A serial number as {@code openssl x509 -serial} prints it. */

@@ -4,6 +4,7 @@ import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.tls.KeyFile;
 import io.gokafka.cli.error.CliException;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -120,13 +121,28 @@ public record SecureFolder(Path path) {
     /** A new certificate replaces the file of the earlier one, which stays valid until it is revoked. */
     private void remember(Stream<X509Certificate> certificates) throws IOException {
         Instant now = Instant.now();
-        write(
-                path.resolve(ISSUED),
-                Stream.concat(certificatesIn(ISSUED).stream(), certificates)
-                        .filter(each -> each.getNotAfter().toInstant().isAfter(now))
-                        .distinct()
-                        .map(SecureFolder::pem)
-                        .collect(Collectors.joining()));
+        try (FileChannel _ = lock()) {
+            write(
+                    path.resolve(ISSUED),
+                    Stream.concat(certificatesIn(ISSUED).stream(), certificates)
+                            .filter(each -> each.getNotAfter().toInstant().isAfter(now))
+                            .distinct()
+                            .map(SecureFolder::pem)
+                            .collect(Collectors.joining()));
+        }
+    }
+
+    /** Waits until no other command changes a list of the folder, or one change would undo the other. Closing releases the lock. */
+    FileChannel lock() throws IOException {
+        FileChannel channel =
+                FileChannel.open(path.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            var _ = channel.lock();
+            return channel;
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
     }
 
     /** The certificates in a file of the folder; none when the file does not exist. */

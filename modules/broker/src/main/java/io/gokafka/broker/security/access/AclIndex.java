@@ -81,6 +81,18 @@ final class AclIndex {
         return Optional.ofNullable(allowing);
     }
 
+    /** A rule that denies, and that is for this user and not for all users. */
+    Optional<Acl> denyingByName(String user, String host, Right right) {
+        List<Acl> candidates = new ArrayList<>();
+        byUser.getOrDefault(user, NONE).addCandidates(right.name(), candidates);
+        for (Acl acl : candidates) {
+            if (!acl.allows() && applies(acl, host, right)) {
+                return Optional.of(acl);
+            }
+        }
+        return Optional.empty();
+    }
+
     private static boolean applies(Acl acl, String host, Right right) {
         boolean isOfOperation = acl.allows()
                 ? acl.operation().implies(right.operation())

@@ -19,22 +19,38 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Who has which right. Brokers and super users have all. So have clients without a login until security is required, as they had before it
  * was switched on. For all others the rules decide, and what no rule allows is denied.
+ *
+ * <p>A certificate cannot be changed as a password can. So the certificate of a deleted user has no rights, and a rule that denies a super
+ * user by name holds for that user's certificates.
  */
 public final class Authorizer implements Rights {
     private final SecurityMode mode;
     private final Set<String> superUsers;
     private final Supplier<List<Acl>> acls;
+    private final Predicate<String> isDeleted;
     private final Audit audit;
     private volatile AclIndex index = new AclIndex(List.of());
 
     /** Makes one that follows the rules as they change. */
     public Authorizer(SecurityMode mode, Set<String> superUsers, Supplier<List<Acl>> acls, Audit audit) {
+        this(mode, superUsers, acls, _ -> false, audit);
+    }
+
+    /** Makes one that also knows which users were deleted. */
+    public Authorizer(
+            SecurityMode mode,
+            Set<String> superUsers,
+            Supplier<List<Acl>> acls,
+            Predicate<String> isDeleted,
+            Audit audit) {
+        this.isDeleted = isDeleted;
         this.mode = mode;
         this.superUsers = superUsers;
         this.acls = acls;
@@ -70,27 +86,41 @@ public final class Authorizer implements Rights {
 
     @Override
     public boolean hasAny(Session session) {
-        return hasAll(session) || index().allowsAnything(session.user());
+        return hasAll(session) || (!isOfDeletedUser(session) && index().allowsAnything(session.user()));
     }
 
     @Override
     public boolean has(RequestContext client, Right right) {
-        return hasAll(client)
-                || index().deciding(client.session().user(), Hosts.of(client.remote()), right)
+        Session session = client.session();
+        if (hasAll(session)) {
+            return !session.isByCertificate()
+                    || session.isBroker()
+                    || index().denyingByName(session.user(), Hosts.of(client.remote()), right)
+                            .isEmpty();
+        }
+        return !isOfDeletedUser(session)
+                && index().deciding(session.user(), Hosts.of(client.remote()), right)
                         .filter(Acl::allows)
                         .isPresent();
     }
 
     @Override
     public boolean isDenied(RequestContext client, Right right) {
-        return !hasAll(client)
-                && index().deciding(client.session().user(), Hosts.of(client.remote()), right)
+        return hasAll(client)
+                ? !has(client, right)
+                : index().deciding(client.session().user(), Hosts.of(client.remote()), right)
                         .filter(acl -> !acl.allows())
                         .isPresent();
     }
 
+    private boolean isOfDeletedUser(Session session) {
+        return session.isByCertificate() && isDeleted.test(session.user());
+    }
+
     boolean writesSomeTopic(RequestContext client) {
-        return hasAll(client) || index().writesSomeTopic(client.session().user(), Hosts.of(client.remote()));
+        return hasAll(client)
+                || (!isOfDeletedUser(client.session())
+                        && index().writesSomeTopic(client.session().user(), Hosts.of(client.remote())));
     }
 
     @Override
@@ -144,7 +174,12 @@ public final class Authorizer implements Rights {
     /** The verdict with its reason, for an administrator. */
     public CheckAccess.Result explain(CheckAccess question) {
         if (isSuper(question.user())) {
-            return new CheckAccess.Result(true, "the user is among super-users");
+            return new CheckAccess.Result(
+                    true,
+                    "the user is among super-users"
+                            + index().denyingByName(question.user(), question.host(), question.right())
+                                    .map(acl -> "; its certificates are refused by the rule: " + acl)
+                                    .orElse(""));
         }
         if (mode != SecurityMode.REQUIRED && question.user().equals(Session.ANONYMOUS.user())) {
             return new CheckAccess.Result(true, "clients without a login have all rights until security=required");

@@ -102,7 +102,7 @@ public final class BrokerLogins implements Logins {
     private Session bearer(String text, Attempt attempt) {
         BearerMessage message = BearerMessage.parse(text).orElseThrow(attempt::malformed);
         return attempt.byProof(() -> {
-            Session session = token(message.token());
+            Session session = token(message.token(), attempt.remote());
             if (!message.actAs().isEmpty() && !message.actAs().equals(session.user())) {
                 throw new Refusal("the authzid '" + Printable.text(message.actAs())
                         + "' is not the token's user; leave the authzid out");
@@ -116,7 +116,7 @@ public final class BrokerLogins implements Logins {
         checkOpen();
         String[] words = authorization.strip().split(" +", 2);
         if (words.length == 2 && words[0].equalsIgnoreCase("Bearer")) {
-            return new Attempt("Bearer", remote, slowdown, audit).byProof(() -> token(words[1]));
+            return new Attempt("Bearer", remote, slowdown, audit).byProof(() -> token(words[1], remote));
         }
         Attempt attempt = new Attempt("Basic", remote, slowdown, audit);
         String pair = words.length == 2 && words[0].equalsIgnoreCase("Basic") ? decoded(words[1]) : "";
@@ -139,9 +139,9 @@ public final class BrokerLogins implements Logins {
         return attempt.byPassword(user, () -> users.login(user, password, Hosts.of(attempt.remote())));
     }
 
-    private Session token(String token) {
+    private Session token(String token, String remote) {
         return tokens.orElseThrow(() -> new Refusal("this broker takes no tokens: it has no oauth-jwks"))
-                .check(token);
+                .check(token, Hosts.of(remote));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.tls.CryptoThreads;
 import io.gokafka.broker.config.SecurityKeys;
@@ -37,9 +38,6 @@ import org.jspecify.annotations.Nullable;
  * while their source is down. Safe for use by several threads; may wait for the source.
  */
 final class Tokens {
-    /** The longest token, in characters. Each port has room for it. */
-    static final int MAX_LENGTH = 64 << 10;
-
     private static final System.Logger LOG = System.getLogger(Tokens.class.getName());
     private static final String INVALID = "the token is not valid: ";
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
@@ -83,15 +81,21 @@ final class Tokens {
      * @throws RequestException {@code UNAVAILABLE} when the keys cannot be had; {@code OVERLOADED} when too many checks wait
      */
     Session check(String text) {
-        if (text.length() > MAX_LENGTH) {
-            throw invalid("it has " + text.length() + " bytes, and the limit is " + MAX_LENGTH
+        return check(text, "");
+    }
+
+    /** The same for a client at an IP address. Addresses take turns on the threads that check. */
+    Session check(String text, String host) {
+        if (text.length() > PortLimits.TOKEN_BYTES) {
+            throw invalid("it has " + text.length() + " bytes, and the limit is " + PortLimits.TOKEN_BYTES
                     + " (64 KiB); let the provider leave out claims such as groups");
         }
         // A stranger chooses how long parsing and verifying take. The wait for the provider stays on the caller's
         // thread.
-        SignedJWT token = CryptoThreads.CLIENT_HANDSHAKES.call(() -> parse(text));
+        List<String> source = List.of("tokens", host);
+        SignedJWT token = CryptoThreads.CLIENT_HANDSHAKES.call(source, () -> parse(text));
         List<JWK> candidates = keysFor(token.getHeader());
-        return CryptoThreads.CLIENT_HANDSHAKES.call(() -> session(verified(token, candidates)));
+        return CryptoThreads.CLIENT_HANDSHAKES.call(source, () -> session(verified(token, candidates)));
     }
 
     private static SignedJWT parse(String text) {
@@ -109,7 +113,8 @@ final class Tokens {
         if (header.getType() != null
                 && !TYPES.contains(
                         header.getType().getType().toLowerCase(Locale.ROOT).replaceFirst("^application/", ""))) {
-            throw invalid("its typ is " + quoted(header.getType()) + "; allowed are JWT, at+jwt and JOSE. Send an access token");
+            throw invalid("its typ is " + quoted(header.getType())
+                    + "; allowed are JWT, at+jwt and JOSE. Send an access token");
         }
         if (header.getCriticalParams() != null && !header.getCriticalParams().isEmpty()) {
             throw invalid("its header has critical extensions (crit), and the broker knows none");

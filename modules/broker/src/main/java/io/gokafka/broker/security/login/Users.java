@@ -103,6 +103,15 @@ public final class Users {
         return image.get().security().password(name, initial(name));
     }
 
+    /**
+     * Whether a user was deleted, and not created again. Initial users do not count: earlier versions let an operator delete the password of
+     * such a user, and go on with its certificate.
+     */
+    public boolean isDeleted(String name) {
+        List<ScramCredential> stored = image.get().security().users().get(name);
+        return stored != null && stored.isEmpty() && initial(name).isEmpty();
+    }
+
     /** A user's credentials in the file. */
     public List<ScramCredential> initial(String name) {
         return initial.getOrDefault(name, List.of());

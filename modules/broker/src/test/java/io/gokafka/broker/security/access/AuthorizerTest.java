@@ -15,6 +15,7 @@ import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.SecurityMode;
+import io.gokafka.api.security.Session;
 import io.gokafka.broker.security.audit.Audit;
 import java.time.InstantSource;
 import java.util.List;
@@ -46,6 +47,40 @@ class AuthorizerTest {
         assertTrue(has(DESCRIBE, "orders", ORDERS, deny));
         assertFalse(has(WRITE, "orders", ORDERS));
         assertTrue(authorizer(SecurityMode.REQUIRED, deny).has(ANN.with(() -> "admin"), Right.topic(READ, "orders")));
+    }
+
+    @Test
+    void aRuleThatDeniesASuperUserByNameHoldsForItsCertificatesOnly() {
+        Authorizer authorizer = authorizer(
+                SecurityMode.REQUIRED,
+                Acl.allow("admin", ALL, TOPIC, "orders").denied(),
+                Acl.allow("*", ALL, TOPIC, "*").denied());
+        assertFalse(authorizer.has(ANN.with(new ByCertificate("admin")), Right.topic(READ, "orders")));
+        assertTrue(authorizer.has(ANN.with(new ByCertificate("admin")), Right.topic(READ, "others")));
+        assertTrue(authorizer.has(ANN.with(() -> "admin"), Right.topic(READ, "orders")));
+    }
+
+    @Test
+    void theCertificateOfADeletedUserHasNoRights() {
+        List<Acl> acls = List.of(Acl.allow("*", ALL, TOPIC, "*"));
+        Authorizer authorizer = new Authorizer(
+                SecurityMode.REQUIRED,
+                Set.of(),
+                () -> acls,
+                "ann"::equals,
+                new Audit(Optional.empty(), InstantSource.system()));
+        RequestContext deleted = ANN.with(new ByCertificate("ann"));
+        assertFalse(authorizer.has(deleted, Right.topic(READ, "orders")));
+        assertFalse(authorizer.writesSomeTopic(deleted));
+        assertFalse(authorizer.hasAny(deleted.session()));
+        assertTrue(authorizer.has(ANN.with(new ByCertificate("bob")), Right.topic(READ, "orders")));
+    }
+
+    private record ByCertificate(String user) implements Session {
+        @Override
+        public boolean isByCertificate() {
+            return true;
+        }
     }
 
     @Test

@@ -47,7 +47,10 @@ final class OtherProtocols {
                 .filter(line -> line.matches(".*\\(\\w*(certificate|unknown_ca|handshake_failure)\\w*\\).*"))
                 .reduce((_, inner) -> inner)
                 .map(line -> "the TLS handshake with " + who + " has failed: "
-                        + line.replaceAll("(\\w+\\.)+\\w+Exception: ", ""));
+                        + line.replaceAll("(\\w+\\.)+\\w+Exception: ", "")
+                        + (line.contains("PKIX path building failed")
+                                ? "; ssl.truststore.* in the client's properties must have the broker's authority, or be absent for a public one"
+                                : ""));
     }
 
     private static String texts(Status status) {

@@ -69,7 +69,9 @@ public final class Login {
             return Optional.of("it sent " + key + " without a login; clients need security.protocol="
                     + (encrypted ? "SASL_SSL" : "SASL_PLAINTEXT"));
         }
-        return session.flatMap(Session::ended);
+        // The broker refuses the Metadata of an ended session itself, with an error after which clients connect again.
+        return session.filter(known -> key != ApiKeys.METADATA || !known.isByCertificate())
+                .flatMap(Session::ended);
     }
 
     /** Answers SaslHandshake, which chooses the mechanism. */

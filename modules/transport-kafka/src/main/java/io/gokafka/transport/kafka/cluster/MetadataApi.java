@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.cluster;
 
 import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
@@ -86,7 +87,12 @@ final class MetadataApi implements Api<MetadataRequestData> {
                     }
                     return response;
                 },
-                failure -> failed(topics, KafkaErrors.metadata(failure.code())));
+                failure -> {
+                    if (failure.code() == ErrorCode.SESSION_ENDED) {
+                        call.hangUp().run();
+                    }
+                    return failed(topics, KafkaErrors.metadata(failure.code()));
+                });
     }
 
     /**

@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka.server;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.PortLimits;
+import io.gokafka.api.security.Session;
 import io.gokafka.transport.kafka.api.Login;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -34,6 +35,8 @@ final class Connection {
     /** A user without rights whose answer stays unread for so many sweeps loses the connection, as the answer takes memory. */
     private static final int SWEEPS_TO_READ = 5;
 
+    private static final int SWEEPS_AFTER_END = 10;
+
     private final SocketChannel channel;
     private final Admission admission;
     private final ConnectionLimits limits;
@@ -56,6 +59,7 @@ final class Connection {
     private volatile boolean draining;
     private boolean isKafkaClient; // the reader's
     private int sweepsWhileWriting; // the sweeper's
+    private int sweepsSinceEnd; // the sweeper's
 
     /** What is given up when the client has gone; nothing once it is answered, as answers are large and connections idle for long. */
     private final AtomicReference<@Nullable PendingAnswer> longPoll = new AtomicReference<>();
@@ -329,9 +333,20 @@ final class Connection {
         cutOff();
     }
 
+    /** An idle connection whose certificate has ended is served nothing more. It stays for ten sweeps, so that its next request is refused. */
+    private boolean mayWaitForItsRefusal() {
+        return link.login()
+                        .flatMap(Login::session)
+                        .filter(Session::isByCertificate)
+                        .isPresent()
+                && progress.isStale(Duration.ZERO)
+                && !progress.isWriting()
+                && ++sweepsSinceEnd <= SWEEPS_AFTER_END;
+    }
+
     /** Closes the connection if nothing has gone over it for too long, or its session has ended. */
     void closeIfStale(Duration idleTimeout) {
-        link.objection().ifPresent(this::expel);
+        link.objection().filter(_ -> !mayWaitForItsRefusal()).ifPresent(this::expel);
         if (!draining && link.login().filter(newLogin::isDue).isPresent()) {
             drain();
         }
