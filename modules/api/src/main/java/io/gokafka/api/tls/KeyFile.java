@@ -90,6 +90,11 @@ public final class KeyFile {
         } catch (ConfigException e) {
             throw e;
         } catch (GeneralSecurityException | RuntimeException e) { // the JDK's parser has unchecked failures, too
+            if (String.valueOf(e.getMessage()).contains("Only named ECParameters")) {
+                throw new ConfigException(
+                        source + " has a certificate whose EC key does not name its curve; convert the key by:"
+                                + " openssl ec -param_enc named_curve -in KEY -out new.key, and get a certificate for new.key");
+            }
             throw new ConfigException(source + " has a damaged certificate: " + e.getMessage()
                     + "; inspect the file by: openssl storeutl -noout -text " + source);
         }
@@ -191,7 +196,7 @@ public final class KeyFile {
                 }
                 return PrivateKeys.decrypted(bytes, password);
             }
-            Pem.Block block = Pem.blocks(text()).stream()
+            Pem.Block block = blocks().stream()
                     .filter(each -> each.label().endsWith("PRIVATE KEY"))
                     .findFirst()
                     .orElseThrow(() -> lacks("private key"));
@@ -210,8 +215,18 @@ public final class KeyFile {
         }
     }
 
+    private List<Pem.Block> blocks() {
+        List<Pem.Block> blocks = Pem.blocks(text());
+        if (blocks.stream().anyMatch(block -> block.body().startsWith("\\n"))) {
+            throw new ConfigException(source
+                    + " has \\n in place of its line breaks, as a JSON text has; convert it by: printf %b \"$(cat "
+                    + source + ")\" > new.pem");
+        }
+        return blocks;
+    }
+
     private List<byte[]> contents(String... labels) {
-        return Pem.blocks(text()).stream()
+        return blocks().stream()
                 .filter(block -> Arrays.stream(labels).anyMatch(block.label()::endsWith))
                 .map(Pem.Block::content)
                 .toList();

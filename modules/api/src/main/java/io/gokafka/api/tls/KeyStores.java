@@ -97,7 +97,8 @@ final class KeyStores {
                                         + alias);
             }
         }
-        throw new ConfigException(source + " has no private key with a certificate: is it the trust store?");
+        throw new ConfigException(
+                source + " has no private key with a certificate: is it the trust store? If it has a key, " + toPem());
     }
 
     private String toPem() {

@@ -1,5 +1,6 @@
 package io.gokafka.cli.secure;
 
+import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.tls.KeyFile;
 import io.gokafka.cli.error.CliException;
 import java.io.IOException;
@@ -97,12 +98,20 @@ public final class Revoker {
     }
 
     private void checkNotInUse(Collection<BigInteger> serials) {
-        if (folder.certificatesIn("broker.pem").stream()
-                .anyMatch(each -> isOwn(each) && serials.contains(each.getSerialNumber()))) {
+        if (ofBrokers().stream().anyMatch(each -> isOwn(each) && serials.contains(each.getSerialNumber()))) {
             throw CliException.usage(
                     "this is the certificate in " + folder.path().resolve("broker.pem")
                             + ", and the brokers would refuse each other: run 'gokafka secure renew' first, and copy the new"
                             + " file to each broker");
+        }
+    }
+
+    /** No broker uses a damaged file, and such a file must not hold up a revocation. */
+    private List<X509Certificate> ofBrokers() {
+        try {
+            return folder.certificatesIn("broker.pem");
+        } catch (ConfigException _) {
+            return List.of();
         }
     }
 

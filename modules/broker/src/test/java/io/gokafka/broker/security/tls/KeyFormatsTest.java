@@ -86,12 +86,13 @@ class KeyFormatsTest {
                 openssl pkcs12 -export -nokeys -in own.pem -passout pass:word -out trust.p12
                 iconv -t UTF-16 own.pem > utf16
                 base64 own.pem > secret
+                awk '{printf "%s\\\\n", $0}' own.pem > escaped
                 """);
         follow(() -> file("own.pem").identity(file("scrypt", "word")), " -passin pass:word -passout pass:word");
         assertEquals(own(), file("own.pem").identity(file("new.key", "word")).getCertificate());
         follow(() -> file("trust.p12", "word").certificates(), " -passin pass:word");
         assertEquals(List.of(own()), file("ca.pem").certificates());
-        for (String name : List.of("utf16", "secret")) {
+        for (String name : List.of("utf16", "secret", "escaped")) {
             follow(() -> file(name).certificates(), "");
             assertEquals(List.of(own()), file("new.pem").certificates());
         }
