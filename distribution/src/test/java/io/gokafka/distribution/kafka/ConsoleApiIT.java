@@ -9,6 +9,9 @@ import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,6 +165,107 @@ class ConsoleApiIT {
         assertTrue(cluster.https(node, "/metrics", cluster.trust().withToken(() -> token))
                 .body()
                 .contains("\ngokafka_certificate_expiry_timestamp_seconds "));
+    }
+
+    @Test
+    void observerOfTheClusterSeesAllButWhatIsDeniedAndChangesAreAudited(SecureCluster cluster) throws Exception {
+        String shown = Kafka.name("shown");
+        String secret = Kafka.name("secret");
+        String owner = cluster.user(shown, secret);
+        String watcher = cluster.user();
+        BrokerNode node = cluster.brokers.node(0);
+        try (HttpClient client =
+                HttpClient.newBuilder().sslContext(cluster.trust().tls()).build()) {
+            Caller asOwner = new Caller(client, node, basic(cluster, owner));
+            for (String name : List.of(shown, secret)) {
+                asOwner.change("POST", "topics", "{'name':'" + name + "','partitions':1}");
+                String offsets = "{'offsets':[{'topic':'" + name + "','partition':0,'offset':0}]}";
+                Await.until(
+                        "the offset is set",
+                        Kafka.PATIENCE,
+                        () -> asOwner.send("PUT", "/api/v1/groups/" + name + "/offsets", offsets)
+                                        .statusCode()
+                                == 200);
+            }
+            Await.until(
+                    "the record is written",
+                    Kafka.PATIENCE,
+                    () -> asOwner.send("POST", "/api/v1/topics/" + secret + "/records", "{'value':'x'}")
+                                    .statusCode()
+                            == 200);
+            asOwner.change("PATCH", "topics/" + secret, "{'partitions':2,'settings':{'retention.ms':'3600000'}}");
+            for (String request :
+                    List.of("CreateTopic", "CommitOffsets", "Produce", "AlterTopicConfig", "CreatePartitions")) {
+                cluster.awaitLine("allowed", owner, "http", request, secret);
+            }
+            Caller asAdmin = new Caller(client, node, "Bearer " + cluster.token("admin", Duration.ofHours(1)));
+            String rule = "{'user':'" + watcher + "',";
+            asAdmin.change("POST", "acls", rule + "'operation':'describe','resource':'cluster'}");
+            for (String type : List.of("topic", "group")) {
+                asAdmin.change(
+                        "POST",
+                        "acls",
+                        rule + "'deny':true,'operation':'all','resource':'" + type + "','name':'" + secret + "'}");
+            }
+            Caller asWatcher = new Caller(client, node, basic(cluster, watcher));
+            for (String path :
+                    List.of("/metrics?cluster=true&partitions=true", "/api/v1/brokers/node1/replicas?limit=1000")) {
+                String last = path.startsWith("/metrics") ? "consumergroup=\"" + secret : secret;
+                Await.until(
+                        path,
+                        Kafka.PATIENCE,
+                        () -> asAdmin.send("GET", path, "").body().contains(last));
+                String page = asWatcher.send("GET", path, "").body();
+                assertTrue(page.contains(shown) && !page.contains(secret), page);
+            }
+        }
+    }
+
+    @Test
+    void consoleTokenEndsWithItsPassword(SecureCluster cluster) throws Exception {
+        String user = cluster.user();
+        BrokerNode node = cluster.brokers.node(0);
+        try (HttpClient client =
+                HttpClient.newBuilder().sslContext(cluster.trust().tls()).build()) {
+            String answer = new Caller(client, node, basic(cluster, user)).change("POST", "session", "");
+            Caller browser =
+                    new Caller(client, node, JSONObjectUtils.getString(JSONObjectUtils.parse(answer), "authorization"));
+            assertEquals(200, browser.send("GET", "/api/v1/topics", "").statusCode());
+
+            new Caller(client, node, "Bearer " + cluster.token("admin", Duration.ofHours(1)))
+                    .change("PATCH", "users/" + user, "{'password':'another one'}");
+
+            Await.until(
+                    "the token ends",
+                    Kafka.PATIENCE,
+                    () -> browser.send("GET", "/api/v1/topics", "").statusCode() == 401);
+        }
+    }
+
+    private static String basic(SecureCluster cluster, String user) {
+        return cluster.trust()
+                .withPassword(user, SecureCluster.PASSWORD)
+                .authorization()
+                .orElseThrow()
+                .get();
+    }
+
+    /** Requests with one login. Single quotes in a body stand for double ones. */
+    private record Caller(HttpClient client, BrokerNode node, String authorization) {
+        HttpResponse<String> send(String method, String path, String body) throws Exception {
+            return client.send(
+                    HttpRequest.newBuilder(URI.create("https://" + node.http() + path))
+                            .headers("Authorization", authorization, "Gokafka-Console", "1")
+                            .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+        }
+
+        String change(String method, String path, String body) throws Exception {
+            HttpResponse<String> answer = send(method, "/api/v1/" + path, body);
+            assertEquals(200, answer.statusCode(), answer::body);
+            return answer.body();
+        }
     }
 
     static void refused(int status, String words, HttpResponse<String> answer) {

@@ -37,11 +37,11 @@ final class BrokerCalls {
 
     static Object overview(Call call) throws InterruptedException {
         Survey survey = whole(call);
-        DescribeStatus.Result status = survey.status();
+        DescribeStatus.Result status = call.compute(() -> call.denials().status(survey));
         return new Overview(
                 survey.time(),
                 status.clusterId(),
-                call.denials().attention(survey),
+                status.attention(),
                 status.counts(),
                 status.moves().size(),
                 status.rates(),
@@ -65,10 +65,9 @@ final class BrokerCalls {
     }
 
     static Object moves(Call call) throws InterruptedException {
-        Denials denials = call.denials();
+        Survey survey = whole(call);
         return call.page(
-                whole(call).status().moves().stream()
-                        .filter(move -> !denials.hidesTopic(move.partition().topic())),
+                call.compute(() -> call.denials().status(survey)).moves().stream(),
                 move -> move.partition().topic());
     }
 

@@ -27,6 +27,8 @@ final class ClientConnection implements HttpRequest.Peer {
 
     private static final int PROBE_BYTES = PortLimits.BYTES_BEFORE_LOGIN / 3;
 
+    private static final Duration CLOSE_TIME = Duration.ofSeconds(2);
+
     private final GuardedConnector port;
     private final SocketChannel channel;
     private final Admission admission;
@@ -132,10 +134,10 @@ final class ClientConnection implements HttpRequest.Peer {
         user = "";
     }
 
-    /** The next request has to come in time. */
-    synchronized void answered() {
+    /** The next request has to come in time. A client that was told to close gets a moment to do so. */
+    synchronized void answered(boolean stays) {
         worker = null;
-        mustGoOnWithin(isLoggedIn ? HttpLimits.KEEP_ALIVE_TIME : HttpLimits.HEAD_TIME);
+        mustGoOnWithin(!stays ? CLOSE_TIME : isLoggedIn ? HttpLimits.KEEP_ALIVE_TIME : HttpLimits.HEAD_TIME);
     }
 
     private void mustGoOnWithin(Duration time) {

@@ -30,6 +30,7 @@ final class Exchange {
     private final ClientConnection client;
     private final RequestBody body;
     private final HttpRequest request;
+    private boolean stays;
 
     Exchange(Request from, Response response, Callback done, UserShares bodies) {
         this.response = response;
@@ -74,8 +75,9 @@ final class Exchange {
 
     /** Sends a small answer without waiting. */
     void sendAtOnce(HttpAnswer answer) {
-        client.answered();
-        putHead(answer, response, client.mayStay());
+        stays = client.mayStay();
+        client.answered(stays);
+        putHead(answer, response, stays);
         response.write(true, ByteBuffer.wrap(answer.body()), done);
     }
 
@@ -101,7 +103,7 @@ final class Exchange {
         } catch (InterruptedException | ExecutionException | TimeoutException | RuntimeException e) {
             LOG.log(Level.DEBUG, () -> "the answer to " + request + " was not sent: " + e);
         } finally {
-            client.answered();
+            client.answered(stays);
             if (isSent) {
                 done.succeeded();
             } else {
@@ -136,7 +138,8 @@ final class Exchange {
     /** In slices, as the JDK copies all that it is given into direct memory. */
     private void send(HttpAnswer answer) throws InterruptedException, ExecutionException, TimeoutException {
         // After 401 the client has to connect again, and so shows its certificate again.
-        putHead(answer, response, body.isRead() && answer.status() != 401 && client.mayStay());
+        stays = body.isRead() && answer.status() != 401 && client.mayStay();
+        putHead(answer, response, stays);
         long deadline = System.nanoTime() + HttpLimits.TRANSFER_TIME.toNanos();
         byte[] all = answer.body();
         int sent = 0;

@@ -53,6 +53,8 @@ final class JettyServer implements HttpServer {
         if (JETTY_LOG.getLevel() == null) {
             JETTY_LOG.setLevel(java.util.logging.Level.SEVERE); // Jetty warns of what strangers send, at any rate
         }
+        // Without this figure, Jetty starts the JDK's MBean server to find it: that costs a start time and memory.
+        System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
         ServerSocketChannel socket = bind(address);
         Server server = new Server(threads(), new ScheduledExecutorScheduler("http-timer", true), buffers());
         Dispatcher dispatcher = new Dispatcher(handler);

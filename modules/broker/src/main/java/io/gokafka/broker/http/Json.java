@@ -89,13 +89,19 @@ public final class Json {
         out.endObject();
     }
 
-    /** Collects what Gson writes, and escapes DEL and surrogates too. A lone surrogate has no form in UTF-8. */
+    /** Collects what Gson writes, and escapes DEL and surrogates too. A lone surrogate has no form in UTF-8. Backspace and form
+     * feed keep the long escapes that earlier versions wrote. */
     private static final class Text extends Writer {
         private final StringBuilder written = new StringBuilder();
+        private boolean isInEscape;
 
         @Override
         public void write(int c) {
-            if (c == 0x7f || Character.isSurrogate((char) c)) {
+            boolean isEscaped = isInEscape;
+            isInEscape = c == '\\' && !isEscaped;
+            if (isEscaped && (c == 'b' || c == 'f')) {
+                written.append(c == 'b' ? "u0008" : "u000c");
+            } else if (c == 0x7f || Character.isSurrogate((char) c)) {
                 written.append("\\u").append(HexFormat.of().toHexDigits((char) c));
             } else {
                 written.append((char) c);

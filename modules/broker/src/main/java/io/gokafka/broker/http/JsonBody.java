@@ -39,7 +39,7 @@ public final class JsonBody {
     }
 
     /**
-     * Parses a body in UTF-8. A blank body is an empty object.
+     * Parses a body in UTF-8. A blank body is an empty object. So is {@code []}, which PHP writes for one.
      *
      * @return the fields. A value is a map, a list, a string, a {@code Long}, a {@code Double}, a {@code Boolean} or null
      * @throws RequestException {@code INVALID_REQUEST} when the body is no JSON object, or is beyond a limit, which the message names
@@ -47,7 +47,7 @@ public final class JsonBody {
     public static Map<String, @Nullable Object> parse(byte[] body) {
         String text = new String(body, UTF_8);
         try {
-            return text.isBlank() ? new LinkedHashMap<>() : new JsonBody(text).document();
+            return text.isBlank() || text.strip().equals("[]") ? new LinkedHashMap<>() : new JsonBody(text).document();
         } catch (IOException | JsonParseException _) {
             throw invalid(
                     hasLongNumber(text)

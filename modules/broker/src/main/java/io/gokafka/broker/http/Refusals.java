@@ -11,6 +11,8 @@ import org.eclipse.jetty.util.Callback;
 record Refusals(HttpHandler handler) implements Request.Handler {
     private static final String NO_HTTP =
             "this is no HTTP/1.1 request; this port answers /health/live, /health/ready and /cluster over HTTP";
+    private static final String BAD_PATH =
+            "the path or a header is malformed; a path needs %25 for a percent sign, and may not have %00 or lead above /";
 
     @Override
     public boolean handle(Request request, Response response, Callback done) {
@@ -32,7 +34,13 @@ record Refusals(HttpHandler handler) implements Request.Handler {
         return switch (status) {
             case 417 -> HttpAnswer.error(417, "the header Expect may only be 100-continue");
             case 500, 503 -> HttpAnswer.error(status, "the broker cannot answer now; try again");
-            default -> HttpAnswer.error(400, NO_HTTP);
+            default ->
+                HttpAnswer.error(
+                        400,
+                        request.getAttribute(ErrorHandler.ERROR_EXCEPTION) instanceof Throwable why
+                                        && why.getCause() instanceof IllegalArgumentException
+                                ? BAD_PATH
+                                : NO_HTTP);
         };
     }
 

@@ -16,6 +16,7 @@ import io.gokafka.broker.metrics.MetricsPage;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.survey.Denials;
 import io.gokafka.broker.survey.Surveyor;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -49,7 +50,8 @@ final class Monitoring {
         Surveyor surveyor = new Surveyor(sources, meters.isOn());
         router.addBlocking(DescribeUsage.class, (_, _) -> sources.usage().describe());
         router.addBlocking(
-                DescribeStatus.class, (_, _) -> surveyor.fresh(FOR_STATUS).status());
+                DescribeStatus.class,
+                (_, client) -> new Denials(security.ports().rights(), client).status(surveyor.fresh(FOR_STATUS)));
         router.addBlocking(AlterLogLevels.class, (request, _) -> levels.alter(request));
         Requests anywhere = security.guard(
                 new ClusterRequests(sources.self(), meters.watch(router), sources.cluster(), sources.peers()), topics);

@@ -1,5 +1,6 @@
 package io.gokafka.broker.survey;
 
+import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
@@ -22,7 +23,7 @@ public record Denials(Rights rights, RequestContext client) {
         return rights.isDenied(client, Right.topic(Operation.DESCRIBE, topic));
     }
 
-    /** A survey without the hidden topics and groups, and without the offsets of hidden topics. The status is left as it is. */
+    /** A survey without the hidden topics and groups, and without the offsets of hidden topics. For its status, see {@link #status}. */
     public Survey filter(Survey survey) {
         Map<String, TopicFigures> topics = new LinkedHashMap<>(survey.topics());
         topics.keySet().removeIf(this::hidesTopic);
@@ -39,8 +40,21 @@ public record Denials(Rights rights, RequestContext client) {
         return new Survey(survey.time(), survey.hasMetadataLeader(), survey.status(), topics, groups);
     }
 
-    /** What needs attention, without the names of hidden topics. */
-    public List<String> attention(Survey survey) {
+    /** The status without the moves of hidden topics, and without their names in what needs attention. */
+    public DescribeStatus.Result status(Survey survey) {
+        DescribeStatus.Result all = survey.status();
+        return new DescribeStatus.Result(
+                all.clusterId(),
+                all.brokers(),
+                all.counts(),
+                all.rates(),
+                all.moves().stream()
+                        .filter(move -> !hidesTopic(move.partition().topic()))
+                        .toList(),
+                attention(survey));
+    }
+
+    private List<String> attention(Survey survey) {
         return survey.status().attention().stream()
                 .map(sentence -> PARTITION
                         .matcher(sentence)

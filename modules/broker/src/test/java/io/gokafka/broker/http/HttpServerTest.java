@@ -258,6 +258,8 @@ class HttpServerTest {
         refused(413, "2 MiB", RawHttp.request("POST /echo", "Content-Length: " + (9 << 20)) + mebibyte.repeat(9));
         refused(413, "2 MiB", chunked + ("100000\r\n" + mebibyte + "\r\n").repeat(9) + "0\r\n\r\n");
         refused(413, "2 MiB", RawHttp.request("POST /echo", "Content-Length: 9000000000", "Expect: 100-continue"));
+        refused(400, "%25 for a percent sign", RawHttp.request("GET /names/100%"));
+        refused(400, "no HTTP/1.1 request", "hello\r\n\r\n");
         refused(400, "chunks are malformed", chunked + "zz\r\n");
         refused(431, "81920 bytes", RawHttp.request("GET /?" + "x".repeat(HttpLimits.MAX_HEAD_BYTES)));
         refused(431, "81920 bytes", RawHttp.request("GET /", "X: " + "x".repeat(HttpLimits.MAX_HEAD_BYTES)));

@@ -24,12 +24,13 @@ class JsonBodyTest {
                 "{a=[9007199254740993, 1.5, 1000.0, true, null, ü], b={c=null}}",
                 JsonBody.parse(ALL_KINDS.getBytes(UTF_8)).toString());
         assertEquals(Map.of(), JsonBody.parse(" \n".getBytes(UTF_8)));
+        assertEquals(Map.of(), JsonBody.parse("[]".getBytes(UTF_8)));
     }
 
     @Test
     void whatIsNoObjectIsRefused() {
         for (String body :
-                List.of("null", "[]", "{", "{} {}", "{a:1}", "{\"a\":1,}", "{\"a\":1e999}", "{\"a\":1,\"a\":2}")) {
+                List.of("null", "[1]", "{", "{} {}", "{a:1}", "{\"a\":1,}", "{\"a\":1e999}", "{\"a\":1,\"a\":2}")) {
             refused("no JSON object", body);
         }
     }

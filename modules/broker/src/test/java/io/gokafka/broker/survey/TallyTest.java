@@ -121,7 +121,15 @@ class TallyTest {
         Denials orders = denied(ResourceType.TOPIC, "orders");
         assertEquals(Map.of(), orders.filter(survey).topics());
         assertEquals(List.of(0L), lags(orders.filter(survey)));
-        assertTrue(orders.attention(survey).getLast().startsWith("1 partition with a missing replica: (hidden). "));
+        assertTrue(orders.status(survey)
+                .attention()
+                .getLast()
+                .startsWith("1 partition with a missing replica: (hidden). "));
+        List<Reassignment> moves = List.of(new Reassignment("orders", 0, List.of(A, B), List.of(B), List.of(A)));
+        Survey moving = Tally.of(readings(3000, moves, Map.of(A, usage(3, 110))), Map.of(), survey);
+        assertEquals(
+                1, denied(ResourceType.TOPIC, "other").status(moving).moves().size());
+        assertEquals(List.of(), orders.status(moving).moves());
     }
 
     @Test

@@ -95,12 +95,15 @@ public final class JsonWriter {
         int copied = 0;
         for (int i = 0; i < json.length(); i++) {
             char c = json.charAt(i);
-            if (c < 0x7f) {
-                continue;
-            }
-            if (Character.isSupplementaryCodePoint(json.codePointAt(i))) {
+            if (c == '\\') {
+                char escaped = json.charAt(++i);
+                if (escaped == 'b' || escaped == 'f') { // earlier versions wrote the long escapes
+                    safe.append(json, copied, i).append(escaped == 'b' ? "u0008" : "u000c");
+                    copied = i + 1;
+                }
+            } else if (c >= 0x7f && Character.isSupplementaryCodePoint(json.codePointAt(i))) {
                 i++;
-            } else if (Texts.acts(c)) { // also half a surrogate pair, which has no form in UTF-8
+            } else if (c >= 0x7f && Texts.acts(c)) { // also half a surrogate pair, which has no form in UTF-8
                 safe.append(json, copied, i).append("\\u").append(HexFormat.of().toHexDigits(c));
                 copied = i + 1;
             }

@@ -29,6 +29,7 @@ class JsonWriterTest {
 
     @Test
     void whatCannotStandInAStringIsEscaped() {
+        assertEquals("\"\\u0008\\\\b\\u000c\\u202e\"", text("\b\\b\f" + (char) 0x202e));
         assertEquals("\"\\\"\\\\\\n\\r\\t\\u0000\\u001f\\u007f/\"", text("\"\\\n\r\t\u0000\u001f\u007f/"));
     }
 
