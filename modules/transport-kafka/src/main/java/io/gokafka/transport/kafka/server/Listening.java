@@ -15,7 +15,7 @@ final class Listening {
     private static final System.Logger LOG = System.getLogger(Listening.class.getName());
 
     /** Connections that the system keeps until they are accepted. */
-    private static final int BACKLOG = 128;
+    private static final int BACKLOG = 1024;
 
     private Listening() {}
 
