@@ -218,6 +218,7 @@ public final class PortGuard {
     void receivedWithoutRights(Admission connection, long bytes) {
         withoutRights
                 .received(connection, bytes)
+                .filter(Admission::isWithoutRights) // its user may have got rights since it sent those bytes
                 .ifPresent(most -> expel(
                         most,
                         "users without any right have sent more than " + UsersWithoutRights.MOST_BYTES + " bytes to "

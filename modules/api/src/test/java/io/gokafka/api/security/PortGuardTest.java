@@ -14,8 +14,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PortGuardTest {
@@ -32,6 +34,7 @@ class PortGuardTest {
     };
 
     private final List<String> closed = new ArrayList<>();
+    private final Set<String> usersWithoutRights = new HashSet<>(Set.of("nobody"));
     private long nanos;
     private int counted;
     private PortGuard guard = guard(8);
@@ -53,10 +56,10 @@ class PortGuardTest {
                 () -> nanos);
     }
 
-    private static final class AllButNobody implements Rights {
+    private final class AllButNobody implements Rights {
         @Override
         public boolean hasAny(Session session) {
-            return !session.user().equals("nobody");
+            return !usersWithoutRights.contains(session.user());
         }
 
         @Override
@@ -81,6 +84,20 @@ class PortGuardTest {
         assertTrue(withoutRights("most").received(UsersWithoutRights.MOST_BYTES - 10));
         assertTrue(withoutRights("little").received(11));
         assertEquals(List.of("most"), closed);
+    }
+
+    @Test
+    void userWhoseRightsCameLaterKeepsItsConnection() {
+        usersWithoutRights.add("late");
+        Admission late = stranger("late");
+        late.loggedIn(() -> "late");
+        assertTrue(late.received(UsersWithoutRights.MOST_BYTES - 10));
+        usersWithoutRights.remove("late");
+        Admission other = withoutRights("other");
+        assertTrue(other.received(11));
+        assertEquals(List.of(), closed);
+        assertFalse(other.received(UsersWithoutRights.MOST_BYTES), "the limit still holds for the others");
+        assertEquals(List.of("other"), closed);
     }
 
     @Test
