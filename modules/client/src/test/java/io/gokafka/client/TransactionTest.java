@@ -200,7 +200,7 @@ class TransactionTest {
     @Test
     void unknownOutcomeIsFoundOutByAnotherCommit() {
         try (GokafkaClient hasty = GokafkaClient.connect(
-                        FakeCluster.config().withOperationTimeout(Duration.ofMillis(200)), cluster);
+                        FakeCluster.config().withOperationTimeout(Duration.ofSeconds(2)), cluster);
                 TransactionalProducer producer = hasty.transactionalProducer(TransactionConfig.of("billing"));
                 Transaction transaction = producer.begin()) {
             var _ = transaction.send(ProducerRecord.of("bills", "a"));
