@@ -64,9 +64,13 @@ final class DeleteTopicsApi implements Api<DeleteTopicsRequestData> {
                 .distinct()
                 .map(topic -> delete(topic, duplicates, request.timeoutMs(), call))
                 .toList();
-        return Answers.all(results)
-                .thenApply(done -> new DeleteTopicsResponseData()
-                        .setResponses(new DeletableTopicResultCollection(done.iterator())));
+        return Answers.all(results).thenApply(done -> {
+            // The table must not grow, which is very slow for unknown ids: their results have no name, so they all
+            // collide.
+            DeletableTopicResultCollection all = new DeletableTopicResultCollection(done.size() + 1);
+            all.addAll(done);
+            return new DeleteTopicsResponseData().setResponses(all);
+        });
     }
 
     /**

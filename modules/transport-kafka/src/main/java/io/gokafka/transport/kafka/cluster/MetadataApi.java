@@ -153,8 +153,7 @@ final class MetadataApi implements Api<MetadataRequestData> {
                 + metadata.failures().size()
                 + metadata.failuresById().size();
         MetadataResponseData response = new MetadataResponseData()
-                .setTopics(
-                        new MetadataResponseTopicCollection(topics)) // to grow is slow: maps give names by their hashes
+                .setTopics(tableFor(topics))
                 .setClusterId(metadata.clusterId())
                 .setControllerId(brokers.controller())
                 .setClusterAuthorizedOperations(
@@ -176,6 +175,11 @@ final class MetadataApi implements Api<MetadataRequestData> {
                 .forEach((id, failure) ->
                         response.topics().add(failed(null, failure).setTopicId(Uuids.of(id))));
         return response;
+    }
+
+    /** A table that will not grow. Growing is very slow for names in the order of their hash codes, and for topics without a name. */
+    private static MetadataResponseTopicCollection tableFor(int topics) {
+        return new MetadataResponseTopicCollection(topics + 1);
     }
 
     private static MetadataResponseTopic topic(Metadata.Topic topic, KafkaBrokers brokers) {
@@ -208,7 +212,8 @@ final class MetadataApi implements Api<MetadataRequestData> {
 
     /** Nothing is known: without brokers in it, clients keep to what they have, and ask again. */
     private static MetadataResponseData failed(List<MetadataRequestTopic> topics, Errors error) {
-        MetadataResponseData response = new MetadataResponseData().setErrorCode(error.code());
+        MetadataResponseData response =
+                new MetadataResponseData().setErrorCode(error.code()).setTopics(tableFor(topics.size()));
         topics.forEach(topic -> response.topics()
                 .add(new MetadataResponseTopic()
                         .setName(topic.name() == null ? "" : topic.name())

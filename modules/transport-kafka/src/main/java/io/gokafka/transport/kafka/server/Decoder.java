@@ -36,14 +36,18 @@ final class Decoder {
     /** The body, if it is so small that any thread may handle it. The position of the bytes stays. */
     static <Q extends ApiMessage> Optional<Q> cheapBody(
             Api<Q> api, short version, ByteBuffer bytes, boolean hasRights) {
-        if (bytes.remaining() <= PortLimits.CHEAP_PARTS) { // a part has at least one byte
-            return Optional.of(read(api, version, new ByteBufferAccessor(bytes.duplicate())));
-        }
+
         boolean isProduce = api.key() == ApiKeys.PRODUCE;
         if (bytes.remaining() > CHEAP_BYTES && !isProduce) {
             return Optional.empty();
         }
         int parts = hasRights && (isProduce || api.key() == ApiKeys.FETCH) ? CHEAP_PARTITIONS : PortLimits.CHEAP_PARTS;
+        if (!KeyedArrays.areCheap(api.key(), version, bytes, parts)) {
+            return Optional.empty();
+        }
+        if (bytes.remaining() <= PortLimits.CHEAP_PARTS) { // a part has at least one byte
+            return Optional.of(read(api, version, new ByteBufferAccessor(bytes.duplicate())));
+        }
         BoundedReadable bounded = new BoundedReadable(bytes.duplicate(), MOST_MEMORY, parts);
         try {
             return Optional.of(read(api, version, bounded));
@@ -58,6 +62,13 @@ final class Decoder {
     /** Any body. This may take seconds of CPU time. */
     static <Q extends ApiMessage> Q body(Api<Q> api, short version, ByteBuffer bytes, boolean hasRights) {
         int parts = hasRights ? PortLimits.PARTS : PortLimits.PARTS_WITHOUT_RIGHTS;
+        try {
+            KeyedArrays.check(api.key(), version, bytes, parts);
+        } catch (BadRequestException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw malformed(api, version, e);
+        }
         return read(api, version, new BoundedReadable(bytes.duplicate(), MOST_MEMORY, parts));
     }
 

@@ -1,0 +1,71 @@
+package io.gokafka.transport.kafka.server;
+
+/**
+ * Estimates the steps that Kafka's {@code ImplicitLinkedHashCollection} takes to add some keys. That table probes linearly. When it is half
+ * full, it grows by removing its keys one by one, and each removal probes again for all later keys of the same run of occupied slots.
+ *
+ * <p>Pure.
+ */
+final class HashTableCost {
+
+    /** The generated classes size the table of a request for at most so many keys. */
+    private static final int MOST_EXPECTED = 1000;
+
+    /** The slots of a table that expects no keys, as that of an answer. */
+    private static final int FEWEST_SLOTS = 5;
+
+    private HashTableCost() {}
+
+    /**
+     * The steps for the table of a request or for that of its answer, whichever takes more.
+     *
+     * @param hashes the hash codes of the keys, in their order
+     * @param enough the count stops soon after it exceeds this number
+     */
+    static long of(int[] hashes, long enough) {
+        int ofRequest = 2 * Math.min(hashes.length, MOST_EXPECTED) + 1;
+        return Math.max(whileGrowing(hashes, ofRequest, enough), whileGrowing(hashes, FEWEST_SLOTS, enough));
+    }
+
+    private static long whileGrowing(int[] hashes, int firstSlots, long enough) {
+        long steps = 0;
+        for (int slots = firstSlots; steps <= enough; slots = 2 * slots + 1) {
+            int keys = Math.min(hashes.length, slots / 2);
+            int[] probes = new int[slots]; // what the key in each slot took to get there; 0 for a free slot
+            for (int i = 0; i < keys && steps <= enough; i++) {
+                steps += add(probes, hashes[i]);
+            }
+            if (hashes.length < slots / 2) {
+                return steps;
+            }
+            steps += toEmpty(probes);
+        }
+        return steps;
+    }
+
+    private static int add(int[] probes, int hash) {
+        int slot = (hash & Integer.MAX_VALUE) % probes.length;
+        int taken = 1;
+        for (; probes[slot] != 0; taken++) {
+            slot = slot + 1 == probes.length ? 0 : slot + 1;
+        }
+        probes[slot] = taken;
+        return taken;
+    }
+
+    /** A key is probed again for each key before it in its run. A run may wrap around the end of the table. */
+    private static long toEmpty(int[] probes) {
+        int free = 0;
+        while (probes[free] != 0) {
+            free++;
+        }
+        long steps = 0;
+        long inRun = 0;
+        for (int i = 0; i < probes.length; i++) {
+            int taken = probes[(free + i) % probes.length];
+            inRun = taken == 0 ? 0 : inRun + 1;
+            steps += inRun * taken;
+        }
+        return steps;
+    }
+}

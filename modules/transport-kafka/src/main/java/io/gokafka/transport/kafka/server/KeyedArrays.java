@@ -1,0 +1,239 @@
+package io.gokafka.transport.kafka.server;
+
+import static java.util.Map.entry;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.types.BoundField;
+import org.apache.kafka.common.protocol.types.CompactArrayOf;
+import org.apache.kafka.common.protocol.types.Schema;
+import org.apache.kafka.common.protocol.types.TaggedFields;
+import org.apache.kafka.common.protocol.types.Type;
+
+/**
+ * Refuses a request whose arrays would take too long to decode or to answer. Kafka's generated classes keep some arrays in hash tables, whose
+ * time is cubic in the number of keys that collide: a Produce request of 120 KB that names one topic 20,000 times takes many minutes. So the
+ * keys are read first, and {@link HashTableCost} tells what they would cost.
+ *
+ * <p>An instance is for one request and one thread.
+ */
+final class KeyedArrays {
+    private static final List<String> NAME = List.of("name");
+    private static final List<String> TOPIC = List.of("topic");
+    private static final List<String> PARTITION = List.of("partition_index");
+    private static final List<String> RESOURCE = List.of("resource_type", "resource_name");
+    private static final List<String> WHOLE_ELEMENT = List.of();
+
+    /** The arrays that have a {@code mapKey} in the request, or in the answer that repeats them, with the fields of the key. */
+    private static final Map<ApiKeys, Map<String, List<String>>> KEYS = Map.ofEntries(
+            entry(ApiKeys.PRODUCE, Map.of("topic_data", List.of("name", "topic_id"))),
+            entry(ApiKeys.METADATA, Map.of("topics", NAME)),
+            entry(ApiKeys.JOIN_GROUP, Map.of("protocols", NAME)),
+            entry(ApiKeys.OFFSET_FOR_LEADER_EPOCH, Map.of("topics", TOPIC)),
+            entry(ApiKeys.OFFSET_DELETE, Map.of("topics", NAME, "partitions", PARTITION)),
+            entry(ApiKeys.DELETE_RECORDS, Map.of("topics", NAME, "partitions", PARTITION)),
+            entry(ApiKeys.DELETE_GROUPS, Map.of("groups_names", WHOLE_ELEMENT)),
+            entry(ApiKeys.DELETE_TOPICS, Map.of("topics", NAME, "topic_names", WHOLE_ELEMENT)),
+            entry(ApiKeys.CREATE_TOPICS, Map.of("topics", NAME, "assignments", PARTITION, "configs", NAME)),
+            entry(ApiKeys.CREATE_PARTITIONS, Map.of("topics", NAME)),
+            entry(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, Map.of("topics", NAME)),
+            entry(ApiKeys.DESCRIBE_LOG_DIRS, Map.of("topics", TOPIC)),
+            entry(ApiKeys.DESCRIBE_PRODUCERS, Map.of("topics", NAME)),
+            entry(ApiKeys.ELECT_LEADERS, Map.of("topic_partitions", TOPIC)),
+            entry(ApiKeys.ALTER_CONFIGS, Map.of("resources", RESOURCE, "configs", NAME)),
+            entry(
+                    ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+                    Map.of("resources", RESOURCE, "configs", List.of("name", "config_operation"))),
+            entry(ApiKeys.ALTER_REPLICA_LOG_DIRS, Map.of("dirs", List.of("path"), "topics", NAME)),
+            entry(ApiKeys.UPDATE_FEATURES, Map.of("feature_updates", List.of("feature"))),
+            entry(
+                    ApiKeys.ADD_PARTITIONS_TO_TXN,
+                    Map.of(
+                            "transactions",
+                            List.of("transactional_id"),
+                            "topics",
+                            NAME,
+                            "v3_and_below_topics",
+                            NAME,
+                            "partitions",
+                            WHOLE_ELEMENT)));
+
+    /** So few keys cost little, however they collide. */
+    private static final int FEW = 32;
+
+    /** The answer has no name for an unknown id, so all unknown ids collide. Those answers are sized at once, and cost only the square. */
+    private static final int MOST_TOPIC_IDS = 20_000;
+
+    /** Some milliseconds. With the steps for each key, it allows about 180 equal keys. */
+    private static final long FREE_STEPS = 1_000_000;
+
+    /** Enough for the 10,000 partitions of the largest topic, whose numbers lie side by side in a table. */
+    private static final long STEPS_PER_KEY = 6_000;
+
+    /** About a second. */
+    private static final long MOST_STEPS = 500_000_000;
+
+    private final ApiKeys api;
+    private final Map<String, List<String>> arrays;
+    private final ByteBuffer bytes;
+    private final int mostParts;
+    private final long stepsPerKey;
+    private long parts;
+    private long keys;
+    private long steps;
+    private int topicIds;
+
+    private KeyedArrays(
+            ApiKeys api, Map<String, List<String>> arrays, ByteBuffer bytes, int mostParts, long stepsPerKey) {
+        this.api = api;
+        this.arrays = arrays;
+        this.bytes = bytes;
+        this.mostParts = mostParts;
+        this.stepsPerKey = stepsPerKey;
+    }
+
+    /** Whether the keys of a body cost so little that any thread may decode it. False for a malformed body. The buffer is not moved. */
+    static boolean areCheap(ApiKeys api, short version, ByteBuffer body, int mostParts) {
+        try {
+            check(api, version, body, mostParts, 0);
+            return true;
+        } catch (RuntimeException _) {
+            return false;
+        }
+    }
+
+    /**
+     * Checks the body of a request; the buffer is not moved.
+     *
+     * @param mostParts the elements that all arrays may have together
+     * @throws BadRequestException when too many keys collide
+     * @throws RuntimeException of any other kind when the body is malformed
+     */
+    static void check(ApiKeys api, short version, ByteBuffer body, int mostParts) {
+        check(api, version, body, mostParts, STEPS_PER_KEY);
+    }
+
+    private static void check(ApiKeys api, short version, ByteBuffer body, int mostParts, long stepsPerKey) {
+        Map<String, List<String>> arrays = KEYS.get(api);
+        if (arrays != null) {
+            new KeyedArrays(api, arrays, body.duplicate(), mostParts, stepsPerKey)
+                    .readBody(api.messageType.requestSchemas()[version]);
+        }
+    }
+
+    /** Stops at a short array that is the only keyed one: of a Produce request, only the first few bytes are read. */
+    private void readBody(Schema schema) {
+        for (BoundField field : schema.fields()) {
+            if (arrays.size() == 1 && arrays.containsKey(field.def.name)) {
+                int length = length(field.def.type);
+                if (length > FEW) {
+                    readElements(field, length);
+                }
+                return;
+            }
+            read(field);
+        }
+    }
+
+    /** Returns the hash code of a value that is no array. */
+    private int read(BoundField field) {
+        if (field.def.type.isArray()) {
+            readElements(field, length(field.def.type));
+            return 0;
+        }
+        if (field.def.type instanceof TaggedFields) {
+            skipTaggedFields();
+            return 0;
+        }
+        Object value = field.def.type.read(bytes);
+        return value instanceof String || value instanceof Number || value instanceof Uuid ? value.hashCode() : 0;
+    }
+
+    private void skipTaggedFields() {
+        int fields = varint();
+        count(fields);
+        for (int i = 0; i < fields; i++) {
+            var _ = varint();
+            int size = varint();
+            bytes.position(bytes.position() + size);
+        }
+    }
+
+    private int varint() {
+        return new ByteBufferAccessor(bytes).readUnsignedVarint();
+    }
+
+    private void count(int more) {
+        parts += Math.max(0, more);
+        if (parts > mostParts) {
+            throw new BadRequestException("a request with more than " + mostParts
+                    + " topics, partitions, groups or other parts: send several smaller ones");
+        }
+    }
+
+    /** -1 for null. */
+    private int length(Type array) {
+        int length = array instanceof CompactArrayOf ? varint() - 1 : bytes.getInt();
+        if (length > bytes.remaining()) {
+            throw new IllegalArgumentException(
+                    "an array of " + length + " elements in " + bytes.remaining() + " bytes");
+        }
+        return length;
+    }
+
+    private void readElements(BoundField array, int length) {
+        Type element = array.def.type.arrayElementType().orElseThrow();
+        List<String> key = arrays.getOrDefault(array.def.name, WHOLE_ELEMENT);
+        boolean isCounted = length > FEW && arrays.containsKey(array.def.name);
+        count(length);
+        int[] hashes = new int[isCounted ? length : 0];
+        int count = 0;
+        for (int i = 0; i < length; i++) {
+            int idsBefore = topicIds;
+            int hash =
+                    element instanceof Schema struct ? readStruct(struct, key) : Objects.hashCode(element.read(bytes));
+            if (isCounted && topicIds == idsBefore) {
+                hashes[count++] = hash;
+            }
+        }
+        if (isCounted) {
+            charge(array.def.name, Arrays.copyOf(hashes, count));
+        }
+    }
+
+    /** Returns the hash code that the generated class has. A field that the version lacks counts as 0. */
+    private int readStruct(Schema struct, List<String> key) {
+        int hash = 0;
+        boolean hasId = false;
+        for (BoundField field : struct.fields()) {
+            int ofField = read(field);
+            int place = key.indexOf(field.def.name);
+            hash += place < 0 ? 0 : place == key.size() - 1 ? ofField : 31 * ofField;
+            hasId |= place < 0 && ofField != 0 && field.def.name.equals("topic_id");
+        }
+        if (hasId && hash == 0 && ++topicIds > MOST_TOPIC_IDS) {
+            throw refused("more than " + MOST_TOPIC_IDS + " topic ids: send several smaller requests");
+        }
+        return hash;
+    }
+
+    private void charge(String array, int[] hashes) {
+        keys += hashes.length;
+        long allowed = Math.min(FREE_STEPS + stepsPerKey * keys, MOST_STEPS);
+        steps += HashTableCost.of(hashes, allowed - steps);
+        if (steps > allowed) {
+            throw refused("too many " + array
+                    + " that are equal or have colliding hash codes: name each once, or send several smaller requests");
+        }
+    }
+
+    private BadRequestException refused(String what) {
+        return new BadRequestException("a " + api + " request with " + what);
+    }
+}
