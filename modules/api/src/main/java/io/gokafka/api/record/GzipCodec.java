@@ -16,7 +16,31 @@ final class GzipCodec extends StreamCodec {
 
     @Override
     protected InputStream decompressing(InputStream compressed) throws IOException {
-        return new GZIPInputStream(compressed, BUFFER);
+        return new BoundedStream(compressed);
+    }
+
+    /** The JDK's stream passes over an empty member by calling itself, so some thousand empty members in a row would overflow the stack. */
+    private static final class BoundedStream extends GZIPInputStream {
+        private static final int MOST_EMPTY_MEMBERS = 100;
+
+        private int depth;
+
+        BoundedStream(InputStream compressed) throws IOException {
+            super(compressed, BUFFER);
+        }
+
+        @Override
+        public int read(byte[] to, int offset, int length) throws IOException {
+            if (depth > MOST_EMPTY_MEMBERS) {
+                throw new IOException("it has more than " + MOST_EMPTY_MEMBERS + " empty members in a row");
+            }
+            depth++;
+            try {
+                return super.read(to, offset, length);
+            } finally {
+                depth--;
+            }
+        }
     }
 
     @Override

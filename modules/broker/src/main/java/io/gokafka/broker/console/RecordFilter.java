@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.gokafka.api.RegexSize;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
@@ -63,6 +64,9 @@ final class RecordFilter {
     }
 
     private static Pattern compile(String search) {
+        if (!RegexSize.isSafeToCompile(search)) {
+            throw refused("this regular expression would run too long; use smaller numbers in braces");
+        }
         try {
             return Pattern.compile(search);
         } catch (PatternSyntaxException e) {

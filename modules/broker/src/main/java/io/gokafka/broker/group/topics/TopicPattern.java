@@ -2,6 +2,7 @@ package io.gokafka.broker.group.topics;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.gokafka.api.RegexSize;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
@@ -40,14 +41,18 @@ public final class TopicPattern {
         if (text.length() > MAX_LENGTH) {
             throw invalid("the pattern has " + text.length() + " characters: at most " + MAX_LENGTH + " are allowed");
         }
+        String re2 = PosixNames.toRe2(text);
+        if (!RegexSize.isSafeToCompile(re2)) {
+            throw tooComplex(text);
+        }
         Pattern pattern;
         try {
-            pattern = Pattern.compile(PosixNames.toRe2(text));
+            pattern = Pattern.compile(re2);
         } catch (PatternSyntaxException e) {
             throw invalid("'" + text + "' is no regular expression of RE2: " + e.getDescription());
         }
         if (pattern.programSize() > MAX_PROGRAM) {
-            throw invalid("the pattern '" + text + "' is too complex: use smaller numbers in braces");
+            throw tooComplex(text);
         }
         return new TopicPattern(pattern);
     }
@@ -70,6 +75,10 @@ public final class TopicPattern {
             }
         }
         return matching;
+    }
+
+    private static RequestException tooComplex(String text) {
+        return invalid("the pattern '" + text + "' is too complex: use smaller numbers in braces");
     }
 
     private static RequestException invalid(String problem) {

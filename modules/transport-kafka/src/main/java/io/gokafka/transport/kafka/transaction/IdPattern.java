@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.transaction;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.gokafka.api.RegexSize;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListTransactions.Transaction;
 import io.gokafka.api.request.RequestException;
@@ -37,6 +38,9 @@ final class IdPattern {
         if (text.length() > MAX_LENGTH) {
             throw invalid("the pattern has " + text.length() + " characters: at most " + MAX_LENGTH + " are allowed");
         }
+        if (!RegexSize.isSafeToCompile(text)) {
+            throw tooComplex(text);
+        }
         Pattern pattern;
         try {
             pattern = Pattern.compile(text);
@@ -44,7 +48,7 @@ final class IdPattern {
             throw invalid("'" + text + "' is no regular expression of RE2: " + e.getDescription());
         }
         if (pattern.programSize() > MAX_PROGRAM) {
-            throw invalid("the pattern '" + text + "' is too complex: use smaller numbers in braces");
+            throw tooComplex(text);
         }
         return new IdPattern(pattern);
     }
@@ -65,6 +69,10 @@ final class IdPattern {
         return all.stream()
                 .filter(transaction -> pattern.matches(transaction.transactionalId()))
                 .toList();
+    }
+
+    private static RequestException tooComplex(String text) {
+        return invalid("the pattern '" + text + "' is too complex: use smaller numbers in braces");
     }
 
     private static RequestException invalid(String problem) {
