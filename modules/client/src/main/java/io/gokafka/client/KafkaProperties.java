@@ -7,6 +7,7 @@ import io.gokafka.api.tls.TlsContexts;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -61,12 +62,12 @@ record KafkaProperties(Path file, Properties values) {
                 .filter(url -> url.startsWith("file:"))
                 .orElseThrow(() -> new ConfigException(file
                         + " needs sasl.oauthbearer.token.endpoint.url=file:PATH: this client does not fetch tokens"));
-        String token = text(Path.of(place.substring("file:".length()))).strip();
+        String token = text(path(place.substring("file:".length()))).strip();
         return tls.withToken(() -> token);
     }
 
     private String option(String name) {
-        Matcher options = Pattern.compile("(\\w+)\\s*=\\s*(?:([\"'])((?:\\\\.|(?!\\2).)*+)\\2|([^\\s;]+))")
+        Matcher options = Pattern.compile("(?<!\\w)(\\w++)\\s*+=\\s*(?:([\"'])((?:\\\\.|(?!\\2).)*+)\\2|([^\\s;]+))")
                 .matcher(get("sasl.jaas.config").orElse(""));
         return options.results()
                 .filter(found -> found.group(1).equals(name))
@@ -81,7 +82,15 @@ record KafkaProperties(Path file, Properties values) {
     }
 
     private Optional<KeyFile> named(String key, String password) {
-        return get(key).map(path -> KeyFile.read(Path.of(path), password));
+        return get(key).map(name -> KeyFile.read(path(name), password));
+    }
+
+    private Path path(String name) {
+        try {
+            return Path.of(name);
+        } catch (InvalidPathException e) {
+            throw new ConfigException(file + " names a file that cannot exist: " + e.getReason());
+        }
     }
 
     private Optional<String> get(String key) {

@@ -87,7 +87,7 @@ public record CompactionHistory(CompactionMark mark, List<Step> steps) {
     /** Reads what was written. */
     public static CompactionHistory read(DataInputStream in) throws IOException {
         CompactionMark mark = new CompactionMark(in.readLong(), in.readLong(), in.readLong(), in.readLong());
-        int count = in.readByte();
+        int count = in.readUnsignedByte();
         List<Step> steps = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             steps.add(new Step(in.readLong(), in.readLong()));

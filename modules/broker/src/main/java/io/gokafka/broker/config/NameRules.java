@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Makes a user's name from a certificate's subject. The first rule that fits decides; when none does, the name is empty. Immutable. */
 record NameRules(List<Rule> rules) implements UnaryOperator<String> {
     private static final Pattern RULE =
-            Pattern.compile("\\G\\s*(?:DEFAULT|RULE:((?:\\\\.|[^\\\\/])*)/((?:\\\\.|[^\\\\/])*)/([LU]?))\\s*(?:,|$)");
+            Pattern.compile("\\G\\s*(?:DEFAULT|RULE:((?:\\\\.|[^\\\\/])*+)/((?:\\\\.|[^\\\\/])*+)/([LU]?))\\s*(?:,|$)");
 
     /** One rule; {@code letters} is L or U for lower or upper case, or empty. */
     record Rule(Pattern pattern, String replacement, String letters) {}
@@ -38,8 +38,8 @@ record NameRules(List<Rule> rules) implements UnaryOperator<String> {
         try {
             var _ = Pattern.compile(rule.pattern() + "|").matcher("").replaceFirst(rule.replacement());
             return rule;
-        } catch (IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("'" + rule.replacement() + "' names a group that its pattern lacks", e);
+        } catch (IndexOutOfBoundsException _) {
+            throw new IllegalArgumentException("'" + rule.replacement() + "' names a group that its pattern lacks");
         }
     }
 

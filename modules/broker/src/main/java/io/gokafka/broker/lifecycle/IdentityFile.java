@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,8 @@ final class IdentityFile {
             return Optional.of(parse(file));
         } catch (IllegalArgumentException e) {
             throw new ConfigException(file + " is damaged: " + e.getMessage());
+        } catch (CharacterCodingException _) {
+            throw new ConfigException(file + " is damaged: it is not UTF-8 text");
         }
     }
 
@@ -55,7 +58,15 @@ final class IdentityFile {
                         .map(BrokerId::new)
                         .toList(),
                 peers(text(file, properties, "peers")),
-                Boolean.parseBoolean(properties.getProperty("begun")));
+                flag(properties.getProperty("begun", "false")));
+    }
+
+    /** A damaged "true" must not read as false. */
+    private static boolean flag(String text) {
+        if (!text.equals("true") && !text.equals("false")) {
+            throw new IllegalArgumentException("'" + text + "' is neither true nor false");
+        }
+        return text.equals("true");
     }
 
     private static String text(Path file, Properties properties, String key) {
@@ -77,7 +88,10 @@ final class IdentityFile {
     private static Map<BrokerId, HostPort> peers(String text) {
         return items(text).stream()
                 .map(item -> item.split("@", 2))
-                .collect(Collectors.toMap(p -> new BrokerId(p[0]), p -> HostPort.parse(p.length == 2 ? p[1] : "")));
+                .collect(Collectors.toMap(
+                        p -> new BrokerId(p[0]), p -> HostPort.parse(p.length == 2 ? p[1] : ""), (_, _) -> {
+                            throw new IllegalArgumentException("'peers' names a broker twice");
+                        }));
     }
 
     private static List<String> items(String text) {

@@ -17,6 +17,7 @@ import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.metadata.ClusterRecord.TopicDeleted;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
+import io.gokafka.broker.state.StoredInput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -49,13 +50,18 @@ final class ClusterRecordCodec {
         return new StateRecord(kind.key(), bytes.toByteArray(), kind.needs());
     }
 
-    /** Decodes; throws {@link io.gokafka.api.config.ConfigException} at a kind that this version does not know. */
+    /**
+     * Decodes.
+     *
+     * @throws io.gokafka.api.config.ConfigException at a kind that this version does not know
+     * @throws IllegalStateException when the value is damaged
+     */
     static ClusterRecord decode(byte[] key, byte[] value) {
         RecordKind kind = RecordKind.of(key);
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(value))) {
             return read(kind, in);
-        } catch (IOException e) {
-            throw new UncheckedIOException("metadata record is cut off", e);
+        } catch (IOException | IllegalArgumentException e) {
+            throw StoredInput.damaged("a metadata record of the kind " + kind, e);
         }
     }
 
@@ -157,7 +163,7 @@ final class ClusterRecordCodec {
             case LEADER_CHANGED -> new LeaderChanged(readUuid(in), in.readInt(), readId(in), in.readLong());
             case PRODUCER_IDS_TAKEN -> new ProducerIdsTaken(in.readLong());
             case LEVEL_RAISED -> new LevelRaised(FeatureLevel.used(in.readInt()));
-            case SECRET_SET -> new SecretSet(new ClusterSecret(readBytes(in)));
+            case SECRET_SET -> new SecretSet(new ClusterSecret(StoredInput.bytes(in)));
             case GROUP_CONFIGURED -> new GroupConfigured(in.readUTF(), readConfigs(in));
             case RACK_SET ->
                 new ClusterRecord.RackSet(readId(in), Optional.of(in.readUTF()).filter(rack -> !rack.isEmpty()));
@@ -167,12 +173,6 @@ final class ClusterRecordCodec {
             case QUOTAS_CHANGED -> SecurityCodec.readQuotas(in, false);
             case QUOTAS_CHANGED_V2 -> SecurityCodec.readQuotas(in, true);
         };
-    }
-
-    private static byte[] readBytes(DataInputStream in) throws IOException {
-        byte[] bytes = new byte[in.readInt()];
-        in.readFully(bytes);
-        return bytes;
     }
 
     private static void writeTopic(DataOutputStream out, TopicCreated topic) throws IOException {
@@ -196,7 +196,7 @@ final class ClusterRecordCodec {
     }
 
     private static Map<String, String> readConfigs(DataInputStream in) throws IOException {
-        int count = in.readInt();
+        int count = StoredInput.count(in);
         Map<String, String> configs = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
             configs.put(in.readUTF(), in.readUTF());
@@ -212,7 +212,7 @@ final class ClusterRecordCodec {
     }
 
     private static List<List<BrokerId>> readVoters(DataInputStream in) throws IOException {
-        int partitions = in.readInt();
+        int partitions = StoredInput.count(in);
         List<List<BrokerId>> voters = new ArrayList<>();
         for (int i = 0; i < partitions; i++) {
             voters.add(readIds(in));
@@ -241,7 +241,7 @@ final class ClusterRecordCodec {
     }
 
     private static List<BrokerId> readIds(DataInputStream in) throws IOException {
-        int count = in.readInt();
+        int count = StoredInput.count(in);
         List<BrokerId> ids = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             ids.add(readId(in));
@@ -259,7 +259,7 @@ final class ClusterRecordCodec {
     }
 
     private static Map<String, HostPort> readEndpoints(DataInputStream in) throws IOException {
-        int count = in.readInt();
+        int count = StoredInput.count(in);
         Map<String, HostPort> endpoints = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
             endpoints.put(in.readUTF(), new HostPort(in.readUTF(), in.readInt()));

@@ -24,6 +24,7 @@ import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
 import io.gokafka.broker.state.StateRecord;
+import io.gokafka.broker.state.StoredInput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -64,8 +65,12 @@ public final class ClusterState implements ReplicatedState {
 
     @Override
     public void replay(Record record) {
-        byte[] key = Objects.requireNonNull(record.key(), "metadata record without a key");
-        byte[] value = Objects.requireNonNull(record.value(), "metadata record without a value");
+        byte[] key = record.key();
+        byte[] value = record.value();
+        if (key == null || value == null) {
+            throw new IllegalStateException(
+                    "the metadata record at offset " + record.offset() + " lacks its key or its value");
+        }
         apply(ClusterRecordCodec.decode(key, value));
     }
 
@@ -209,12 +214,13 @@ public final class ClusterState implements ReplicatedState {
         }
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(image))) {
             lastNumber = in.readInt();
-            int count = in.readInt();
+            int count = StoredInput.count(in);
             for (int i = 0; i < count; i++) {
-                apply(ClusterRecordCodec.decode(readBytes(in), readBytes(in)));
+                apply(ClusterRecordCodec.decode(StoredInput.bytes(in), StoredInput.bytes(in)));
             }
+            StoredInput.end(in);
         } catch (IOException e) {
-            throw new UncheckedIOException("metadata snapshot is cut off", e);
+            throw StoredInput.damaged("the snapshot of the metadata", e);
         }
     }
 
@@ -224,11 +230,5 @@ public final class ClusterState implements ReplicatedState {
         byte[] value = Objects.requireNonNull(record.value());
         out.writeInt(value.length);
         out.write(value);
-    }
-
-    private static byte[] readBytes(DataInputStream in) throws IOException {
-        byte[] bytes = new byte[in.readInt()];
-        in.readFully(bytes);
-        return bytes;
     }
 }

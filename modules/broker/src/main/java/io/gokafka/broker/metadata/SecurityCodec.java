@@ -11,6 +11,7 @@ import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
 import io.gokafka.broker.metadata.ClusterRecord.QuotasChanged;
 import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.StoredInput;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class SecurityCodec {
 
     private static List<Acl> readRules(DataInputStream in) throws IOException {
         List<Acl> acls = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int left = StoredInput.count(in); left > 0; left--) {
             acls.add(new Acl(
                     in.readUTF(),
                     in.readUTF(),
@@ -83,7 +84,7 @@ final class SecurityCodec {
     static UserChanged readUser(DataInputStream in, boolean isV2) throws IOException {
         String name = in.readUTF();
         List<ScramCredential> credentials = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int left = StoredInput.count(in); left > 0; left--) {
             credentials.add(ScramCredential.parse(in.readUTF()));
         }
         return new UserChanged(
@@ -118,7 +119,7 @@ final class SecurityCodec {
         QuotaEntity entity =
                 new QuotaEntity(readOptional(in), readOptional(in), isV2 ? readOptional(in) : Optional.empty());
         Map<QuotaType, Double> quotas = new EnumMap<>(QuotaType.class);
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int left = StoredInput.count(in); left > 0; left--) {
             quotas.put(QuotaType.valueOf(in.readUTF()), in.readDouble());
         }
         return new QuotasChanged(entity, Map.copyOf(quotas));

@@ -1,9 +1,11 @@
 package io.gokafka.broker.partition;
 
 import io.gokafka.api.record.CompactionMark;
+import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.LogStart;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.broker.compaction.CompactionHistory;
+import io.gokafka.broker.state.StoredInput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -117,8 +119,9 @@ final class PartitionState {
                 default ->
                     throw new IllegalStateException("partition snapshot has version " + version + ", not " + VERSION);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("partition snapshot is cut off", e);
+            StoredInput.end(in);
+        } catch (IOException | InvalidBatchException e) {
+            throw StoredInput.damaged("the snapshot of a partition", e);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.broker.partition.ProducerEntry.Appended;
 import io.gokafka.broker.partition.ProducerEntry.End;
+import io.gokafka.broker.state.StoredInput;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -129,7 +130,7 @@ final class ProducerTable {
     synchronized void read(DataInputStream in, boolean withEnds) throws IOException {
         clear();
         in.readBoolean();
-        int count = in.readInt();
+        int count = StoredInput.count(in);
         for (int i = 0; i < count; i++) {
             long id = in.readLong();
             ProducerEntry producer = read(in, in.readLong());
@@ -140,7 +141,7 @@ final class ProducerTable {
     /** Replaces the table by one of the first version, which had the producers alone. */
     synchronized void readFirstVersion(DataInputStream in, long now) throws IOException {
         clear();
-        int count = in.readInt();
+        int count = StoredInput.count(in);
         for (int i = 0; i < count; i++) {
             producers.put(in.readLong(), read(in, now));
         }
@@ -161,7 +162,7 @@ final class ProducerTable {
     private static ProducerEntry read(DataInputStream in, long lastSeen) throws IOException {
         short epoch = in.readShort();
         long lastTimestamp = in.readLong();
-        int count = in.readByte();
+        int count = in.readUnsignedByte();
         List<Appended> recent = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             recent.add(new Appended(in.readInt(), in.readInt(), in.readLong(), in.readLong()));

@@ -5,6 +5,7 @@ import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.broker.compaction.AbortedTransactions;
+import io.gokafka.broker.state.StoredInput;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -253,10 +254,10 @@ final class TransactionTable {
     /** Replaces the table by what {@link #write} has written. */
     synchronized void read(DataInputStream in) throws IOException {
         clear();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int left = StoredInput.count(in); left > 0; left--) {
             open.put(in.readLong(), new Open(in.readShort(), in.readLong(), in.readLong()));
         }
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int left = StoredInput.count(in); left > 0; left--) {
             aborted.add(new Aborted(in.readLong(), in.readLong(), in.readLong(), in.readLong()));
         }
     }

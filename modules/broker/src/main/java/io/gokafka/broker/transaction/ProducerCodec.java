@@ -71,7 +71,7 @@ final class ProducerCodec {
         ProducerIdentity identity = identity(from);
         Optional<ProducerIdentity> previous = from.integer() == 0 ? Optional.empty() : Optional.of(identity(from));
         long timeout = from.number();
-        TransactionState state = STATES.get(from.integer());
+        TransactionState state = state(from.integer());
         long number = from.number();
         long started = from.number();
         long lastUse = from.number();
@@ -79,6 +79,13 @@ final class ProducerCodec {
                 id, identity, previous, timeout, state, number, started, partitions(from), lastUse);
         from.end();
         return producer;
+    }
+
+    private static TransactionState state(int number) {
+        if (number < 0 || number >= STATES.size()) {
+            throw new IllegalArgumentException("unknown state of a transaction: " + number);
+        }
+        return STATES.get(number);
     }
 
     private static byte[] key(String transactionalId) {
@@ -104,7 +111,7 @@ final class ProducerCodec {
     }
 
     private static ProducerIdentity identity(ByteReader from) {
-        return new ProducerIdentity(from.number(), (short) from.integer());
+        return new ProducerIdentity(from.number(), from.small());
     }
 
     private static void write(ByteWriter to, SortedMap<TopicPartition, TopicMark> partitions) {
@@ -129,11 +136,11 @@ final class ProducerCodec {
 
     private static SortedMap<TopicPartition, TopicMark> partitions(ByteReader from) {
         SortedMap<TopicPartition, TopicMark> partitions = new TreeMap<>();
-        for (int topics = from.integer(); topics > 0; topics--) {
+        for (int topics = from.length(); topics > 0; topics--) {
             String name = from.text();
             TopicMark topic = new TopicMark(new UUID(from.number(), from.number()), from.number());
             int last = 0;
-            for (int left = from.integer(); left > 0; left--) {
+            for (int left = from.length(); left > 0; left--) {
                 last += from.integer();
                 partitions.put(new TopicPartition(name, last), topic);
             }

@@ -89,7 +89,7 @@ public final class TransactionsState implements ReplicatedState {
             if (version != IMAGE_VERSION) {
                 throw new IllegalArgumentException("unknown version of an image: " + version);
             }
-            for (long left = from.number(); left > 0; left--) {
+            for (int left = from.length(); left > 0; left--) {
                 apply(from.bytes(), from.bytes());
             }
             from.end();

@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -44,12 +45,15 @@ public final class MessageCodec {
      */
     public static RaftMessage decode(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-        int version = in.readUnsignedByte();
-        if (version != VERSION) {
-            throw new IOException("consensus message of version " + version + ": only " + VERSION + " is spoken here");
-        }
         try {
+            int version = in.readUnsignedByte();
+            if (version != VERSION) {
+                throw new IOException(
+                        "consensus message of version " + version + ": only " + VERSION + " is spoken here");
+            }
             return read(in);
+        } catch (EOFException e) {
+            throw new IOException("consensus message of " + bytes.length + " bytes is cut off", e);
         } catch (IllegalArgumentException e) {
             throw new IOException("malformed consensus message", e);
         }

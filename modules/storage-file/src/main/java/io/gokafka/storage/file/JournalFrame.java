@@ -4,6 +4,7 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatches;
+import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.support.VoteCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -206,16 +207,27 @@ final class JournalFrame {
         return frame.getLong(PASS);
     }
 
-    /** Hands out the pieces of an undamaged frame. */
+    /**
+     * Hands out the pieces of a frame whose checksum is right.
+     *
+     * @throws CorruptLogException when a piece is malformed all the same
+     */
     static void read(ByteBuffer frame, Pieces to) throws IOException {
         frame.position(HEADER);
         while (frame.hasRemaining()) {
-            byte[] id = new byte[frame.getShort()];
-            frame.get(id);
+            int idLength = frame.remaining() < PIECE_HEADER ? -1 : frame.getShort(frame.position());
+            if (idLength < 0 || idLength > frame.remaining() - PIECE_HEADER) {
+                throw malformed("a piece is cut off");
+            }
+            byte[] id = new byte[idLength];
+            frame.position(frame.position() + Short.BYTES).get(id);
             long serial = frame.getLong();
             long position = frame.getLong();
             int size = frame.getInt();
-            LogId log = new LogId(new String(id, StandardCharsets.UTF_8));
+            if (size < 0 || size > frame.remaining() || position < 0 || position > Long.MAX_VALUE - size) {
+                throw malformed("a piece has " + size + " bytes at position " + position);
+            }
+            LogId log = logId(id);
             ByteBuffer bytes = frame.slice(frame.position(), size);
             if (serial == OF_A_VOTE) {
                 to.take(
@@ -226,5 +238,17 @@ final class JournalFrame {
             }
             frame.position(frame.position() + size);
         }
+    }
+
+    private static LogId logId(byte[] id) {
+        try {
+            return new LogId(new String(id, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException _) {
+            throw malformed("a piece names no log");
+        }
+    }
+
+    private static CorruptLogException malformed(String why) {
+        return new CorruptLogException("a frame of the journal is damaged: " + why);
     }
 }

@@ -63,7 +63,7 @@ record Manifest(
         ByteBuffer content = file.read().orElseThrow(() -> new CorruptLogException(file.path() + " is missing"));
         try {
             return decode(content);
-        } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
+        } catch (BufferUnderflowException | IllegalArgumentException e) {
             throw new CorruptLogException(file.path() + " is damaged: " + e);
         }
     }
@@ -108,18 +108,29 @@ record Manifest(
         long startOffset = in.getLong();
         long previousTerm = in.getLong();
         List<TermStart> starts = new ArrayList<>();
-        for (int left = in.getInt(); left > 0; left--) {
+        for (int left = count(in); left > 0; left--) {
             starts.add(new TermStart(in.getLong(), in.getLong(), in.getLong()));
         }
         List<SegmentInfo> segments = new ArrayList<>();
-        for (int left = in.getInt(); left > 0; left--) {
+        for (int left = count(in); left > 0; left--) {
             segments.add(new SegmentInfo(
                     in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong()));
         }
         Optional<End> end = in.getInt() == 1 ? Optional.of(new End(in.getLong(), in.getLong())) : Optional.empty();
         // Manifests were written without it before there was compaction.
         long compactedIndex = in.hasRemaining() ? in.getLong() : 0;
+        if (segments.isEmpty()) {
+            throw new IllegalArgumentException("it names no segment");
+        }
         return new Manifest(
                 firstIndex, startOffset, new TermTable(previousTerm, starts), segments, end, compactedIndex);
+    }
+
+    private static int count(ByteBuffer in) {
+        int count = in.getInt();
+        if (count < 0) {
+            throw new IllegalArgumentException("it has a count of " + count);
+        }
+        return count;
     }
 }

@@ -1,5 +1,6 @@
 package io.gokafka.storage.file;
 
+import io.gokafka.api.storage.CorruptLogException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -63,6 +64,10 @@ final class SyncedMark {
                 return 0;
             }
             ByteBuffer content = Checksummed.content(MAGIC, Files.readAllBytes(file(directory)));
+            if (content.remaining() != 2 * Long.BYTES) { // not torn, as its checksum is right
+                throw new CorruptLogException(
+                        file(directory) + " is damaged: it has " + content.remaining() + " bytes of content");
+            }
             return content.getLong() == segment.serial() ? content.getLong() : 0;
         } catch (NoSuchFileException | IllegalArgumentException torn) {
             return 0;

@@ -42,15 +42,19 @@ public final class SnapshotCodec {
             long term = bytes.getLong();
             long offset = bytes.getLong();
             List<BrokerId> voters = new ArrayList<>();
-            for (int left = bytes.getInt(); left > 0; left--) {
-                byte[] name = new byte[bytes.get()];
+            int count = bytes.getInt();
+            if (count < 0) {
+                throw new CorruptLogException(what + " is damaged: it has " + count + " voters");
+            }
+            for (int left = count; left > 0; left--) {
+                byte[] name = new byte[Byte.toUnsignedInt(bytes.get())];
                 bytes.get(name);
                 voters.add(new BrokerId(new String(name, StandardCharsets.UTF_8)));
             }
             byte[] state = new byte[bytes.remaining()];
             bytes.get(state);
             return new Snapshot(index, term, offset, voters, state);
-        } catch (BufferUnderflowException | IllegalArgumentException | NegativeArraySizeException e) {
+        } catch (BufferUnderflowException | IllegalArgumentException e) {
             throw new CorruptLogException(what + " is damaged: " + e);
         }
     }

@@ -89,7 +89,7 @@ public final class ByteReader {
     }
 
     /** A length or count: every item takes a byte at least, so a larger one is damage, found before memory is taken. */
-    private int length() {
+    public int length() {
         int length = integer();
         if (length < 0 || length > buffer.remaining()) {
             throw new IllegalArgumentException("a length of " + length + " with " + buffer.remaining() + " bytes left");

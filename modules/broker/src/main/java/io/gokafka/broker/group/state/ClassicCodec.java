@@ -45,7 +45,7 @@ public final class ClassicCodec {
         Optional<String> leader = optional(from);
         long emptySince = from.number();
         SortedMap<String, ClassicMember> members = new TreeMap<>();
-        for (int left = from.integer(); left > 0; left--) {
+        for (int left = from.length(); left > 0; left--) {
             members.put(from.text(), member(from));
         }
         return new ClassicGeneration(number, protocolType, protocol, leader, emptySince, members);
@@ -58,7 +58,7 @@ public final class ClassicCodec {
         Duration session = Duration.ofMillis(from.number());
         Duration rebalance = Duration.ofMillis(from.number());
         List<JoinGroup.Protocol> protocols = new ArrayList<>();
-        for (int left = from.integer(); left > 0; left--) {
+        for (int left = from.length(); left > 0; left--) {
             protocols.add(new JoinGroup.Protocol(from.text(), from.bytes()));
         }
         return new ClassicMember(instanceId, clientId, remote, session, rebalance, protocols, from.bytes());

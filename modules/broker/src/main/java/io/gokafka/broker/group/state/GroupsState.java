@@ -177,7 +177,7 @@ public final class GroupsState implements ReplicatedState {
             throw new IllegalArgumentException("unknown version of an image: " + version);
         }
         List<GroupRecord> records = new ArrayList<>();
-        for (long left = image.number(); left > 0; left--) {
+        for (int left = image.length(); left > 0; left--) {
             records.add(GroupRecordCodec.decode(image.bytes(), image.bytes()));
         }
         image.end();

@@ -64,7 +64,7 @@ public final class MemberCodec {
     private static ClassicTraits traits(ByteReader from) {
         Duration session = Duration.ofMillis(from.number());
         List<JoinGroup.Protocol> protocols = new ArrayList<>();
-        for (int left = from.integer(); left > 0; left--) {
+        for (int left = from.length(); left > 0; left--) {
             protocols.add(new JoinGroup.Protocol(from.text(), from.bytes()));
         }
         return new ClassicTraits(session, protocols);

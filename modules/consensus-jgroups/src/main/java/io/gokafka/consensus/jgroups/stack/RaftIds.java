@@ -38,7 +38,7 @@ public final class RaftIds {
             return OptionalInt.empty();
         }
         byte[] version = uuid.get(VERSION_KEY);
-        return OptionalInt.of(version == null ? 0 : version[0] - ZERO);
+        return OptionalInt.of(version == null || version.length == 0 ? 0 : Math.max(0, version[0] - ZERO));
     }
 
     /** The broker that an address belongs to; empty for an address of something else. */
