@@ -32,7 +32,7 @@ public final class BrokerLogins implements Logins {
     private static final String OAUTH = "OAUTHBEARER";
 
     private final SecureRandom random = new SecureRandom();
-    private final Slowdown slowdown = new Slowdown(System::nanoTime);
+    private final Slowdown slowdown;
     private final Users users;
     private final Optional<Tokens> tokens;
     private final List<String> mechanisms;
@@ -54,6 +54,18 @@ public final class BrokerLogins implements Logins {
             BooleanSupplier isOpen,
             Audit audit,
             InstantSource clock) {
+        this(settings, users, peers, isOpen, audit, clock, new Slowdown(System::nanoTime));
+    }
+
+    BrokerLogins(
+            Settings settings,
+            Users users,
+            Function<SSLSession, Optional<PeerCertificate>> peers,
+            BooleanSupplier isOpen,
+            Audit audit,
+            InstantSource clock,
+            Slowdown slowdown) {
+        this.slowdown = slowdown;
         this.users = users;
         this.peers = peers;
         this.isOpen = isOpen;
