@@ -36,12 +36,13 @@ final class ClientConnection implements HttpRequest.Peer {
     private final long acceptedNanos = System.nanoTime();
     private final AtomicLong bytes = new AtomicLong(); // since the last login of a request
     private volatile @Nullable SSLEngine tls;
-    private volatile long deadlineNanos = acceptedNanos + HttpLimits.HEAD_TIME.toNanos();
     private volatile String user = "";
 
     // Guarded by this.
     private Closeable socket;
     private @Nullable Thread worker;
+    private long deadlineNanos = acceptedNanos + HttpLimits.HEAD_TIME.toNanos();
+    private int queuedSteps;
     private boolean isLoggedIn;
     private boolean isClosed;
 
@@ -83,6 +84,21 @@ final class ClientConnection implements HttpRequest.Peer {
 
     void encryptedBy(SSLEngine engine) {
         tls = engine;
+    }
+
+    /** Runs a step of the TLS handshake later. The wait for a thread is not the client's fault, so only the guard's deadline counts it. */
+    void queueHandshake(Runnable step) {
+        long queuedNanos = System.nanoTime();
+        synchronized (this) {
+            queuedSteps++;
+        }
+        admission.handshakes().execute(() -> {
+            synchronized (this) {
+                queuedSteps--;
+                deadlineNanos += System.nanoTime() - queuedNanos;
+            }
+            step.run();
+        });
     }
 
     void handshakeDone() {
@@ -140,7 +156,7 @@ final class ClientConnection implements HttpRequest.Peer {
         mustGoOnWithin(!stays ? CLOSE_TIME : isLoggedIn ? HttpLimits.KEEP_ALIVE_TIME : HttpLimits.HEAD_TIME);
     }
 
-    private void mustGoOnWithin(Duration time) {
+    private synchronized void mustGoOnWithin(Duration time) {
         deadlineNanos = System.nanoTime() + time.toNanos();
     }
 
@@ -155,7 +171,7 @@ final class ClientConnection implements HttpRequest.Peer {
     void closeIfOverdue() {
         boolean isOverdue;
         synchronized (this) {
-            isOverdue = worker == null && System.nanoTime() - deadlineNanos > 0;
+            isOverdue = worker == null && queuedSteps == 0 && System.nanoTime() - deadlineNanos > 0;
         }
         if (isOverdue) {
             close();

@@ -65,7 +65,11 @@ final class TlsConnections extends AbstractConnectionFactory implements Connecti
 
         @Override
         public void execute(Runnable task) {
-            (isOver.get() ? afterwards : client.admission().handshakes()).execute(task);
+            if (isOver.get()) {
+                afterwards.execute(task);
+            } else {
+                client.queueHandshake(task);
+            }
         }
 
         @Override

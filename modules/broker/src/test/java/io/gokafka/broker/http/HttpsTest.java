@@ -17,6 +17,7 @@ import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.security.Tls;
+import io.gokafka.api.tls.CryptoThreads;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import javax.net.ssl.KeyManager;
@@ -143,6 +145,28 @@ class HttpsTest {
         } finally {
             mayGoOn.release();
         }
+    }
+
+    @Test
+    void waitForTheBrokersThreadsIsNotTakenFromTheClientsTime() throws Exception {
+        int mostThreads = 4;
+        Semaphore mayGoOn = new Semaphore(0);
+        FutureTask<String> answer;
+        try {
+            for (int i = 0; i < mostThreads; i++) {
+                CryptoThreads.CLIENT_HANDSHAKES.execute(mayGoOn::acquireUninterruptibly);
+            }
+            Socket waiting = connect(List.of());
+            answer = new FutureTask<>(() -> RawHttp.ask(waiting, RawHttp.request("GET /health/live")));
+            Thread.startVirtualThread(answer);
+            try (Socket silent = new Socket(address.host(), address.port())) {
+                assertEquals(-1, silent.getInputStream().read(), "a younger connection has reached its deadline");
+            }
+        } finally {
+            mayGoOn.release(mostThreads);
+        }
+
+        assertEquals("ok\n", RawHttp.body(answer.get()));
     }
 
     @Test
