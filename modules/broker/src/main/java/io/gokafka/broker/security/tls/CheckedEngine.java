@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * An engine that fails once the peer's certificate is no longer valid. The peer then connects again, with its new certificate if it has
  * one. This holds between brokers and for HTTP/2, whose streams outlast a login. Kafka and HTTP/1 check the session for each request.
  *
- * <p>Brokers and clients share the gRPC port, and may need different certificates. So a broker that calls another broker offers one more
+ * <p>Brokers and clients share the gRPC and HTTP ports, and may need different certificates. So a broker that calls another broker offers one more
  * protocol by ALPN (RFC 7301). That protocol is never chosen, and gives no right.
  *
  * <p>Threading: as any {@link SSLEngine}.
@@ -48,6 +48,23 @@ final class CheckedEngine extends ForwardingEngine {
         super(engine);
         this.use = use;
         this.peers = peers;
+        engine.setHandshakeApplicationProtocolSelector(new Offer(CheckedEngine::byParameters));
+    }
+
+    /** Chooses the first of the server's protocols that the peer offers; empty when there is none. */
+    private static String byParameters(SSLEngine engine, List<String> offered) {
+        return Arrays.stream(engine.getSSLParameters().getApplicationProtocols())
+                .filter(offered::contains)
+                .findFirst()
+                .orElse("");
+    }
+
+    @Override
+    public void setUseClientMode(boolean isClient) {
+        super.setUseClientMode(isClient);
+        if (isClient && use != Use.CLIENTS) {
+            setSSLParameters(getSSLParameters()); // adds the protocol of brokers
+        }
     }
 
     @Override
@@ -95,7 +112,7 @@ final class CheckedEngine extends ForwardingEngine {
     public void setSSLParameters(SSLParameters parameters) {
         String[] offered = parameters.getApplicationProtocols();
         String hostCheck = parameters.getEndpointIdentificationAlgorithm();
-        if (use != Use.CLIENTS && getUseClientMode() && offered.length > 0) {
+        if (use != Use.CLIENTS && getUseClientMode()) {
             parameters.setApplicationProtocols(Stream.concat(Arrays.stream(offered), Stream.of(OF_BROKER))
                     .distinct()
                     .toArray(String[]::new));
@@ -111,7 +128,8 @@ final class CheckedEngine extends ForwardingEngine {
     @Override
     public void setHandshakeApplicationProtocolSelector(
             @Nullable BiFunction<SSLEngine, List<String>, String> selector) {
-        super.setHandshakeApplicationProtocolSelector(selector == null ? null : new Offer(selector));
+        super.setHandshakeApplicationProtocolSelector(
+                new Offer(selector == null ? CheckedEngine::byParameters : selector));
     }
 
     /** Whether the peer of a handshake has said that it is a broker. {@code engine} is the one that a key manager is given. */

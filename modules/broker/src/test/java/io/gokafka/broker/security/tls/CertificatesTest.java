@@ -82,6 +82,10 @@ class CertificatesTest {
         assertEquals("CN=public", new Link(world.createSSLEngine(), broker.accept()).shown());
         assertTrue(broker.session(broker.calledBy(new Broker("broker"))).isBroker());
         broker.replicateWith(new Broker("broker"));
+        // As a broker that joins through the HTTP port.
+        assertTrue(
+                broker.session(new Link(new Broker("broker").certificates.tls().connectToBroker(), broker.accept()))
+                        .isBroker());
         SSLContext peer = new Broker("broker", settings).certificates.tls().brokers();
         Link.ofGrpc(peer.createSSLEngine("only.example.com", 1), broker.accept());
         for (String privateHost : List.of("node.internal", "127.0.0.1")) {
@@ -90,6 +94,14 @@ class CertificatesTest {
         assertEquals(
                 file("public.pem").certificates().getFirst().getNotAfter().toInstant(), broker.certificates.expiry());
         assertRefused("belongs in tls-clients-certificate-file", () -> new Broker("public"));
+    }
+
+    @Test
+    void selfSignedCertificatesServeAsTheirOwnAuthorities() throws Exception {
+        openssl.run("authority alone; authority bob; cat alone.pem bob.pem > trusted.pem; cp alone.pem ca.pem");
+        Broker broker = new Broker("alone");
+        broker.replicateWith(new Broker("alone"));
+        assertEquals("CN=bob", broker.login(client("bob")).user());
     }
 
     @Test
