@@ -34,7 +34,7 @@ final class CheckedPasswords {
             List<ScramCredential> credentials,
             String password,
             Function<Supplier<Optional<ScramCredential>>, Optional<ScramCredential>> hashing) {
-        byte[] digest = ScramMechanism.SHA_256.hmac(key(), password);
+        byte[] digest = ScramMechanism.SHA_256.hmac(key(), withoutPadding(password));
         Optional<ScramCredential> known = remembered(credentials, digest);
         if (known.isPresent()
                 || credentials.stream().allMatch(each -> digestOf(each).isPresent())) {
@@ -55,6 +55,15 @@ final class CheckedPasswords {
                         .filter(known -> MessageDigest.isEqual(known, digest))
                         .isPresent())
                 .findFirst();
+    }
+
+    /** HMAC pads its key with zeros (RFC 2104), so a password fits with trailing NULs as well. Both spellings need the same digest. */
+    private static String withoutPadding(String password) {
+        int end = password.length();
+        while (end > 0 && password.charAt(end - 1) == 0) {
+            end--;
+        }
+        return password.substring(0, end);
     }
 
     private synchronized Optional<byte[]> digestOf(ScramCredential credential) {

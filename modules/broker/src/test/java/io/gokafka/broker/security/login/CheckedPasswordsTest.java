@@ -45,6 +45,13 @@ class CheckedPasswordsTest {
     }
 
     @Test
+    void aPasswordWithATrailingNulDoesNotLockTheSamePasswordOut() {
+        assertEquals("ann", users.login("ann", "pencil\0", "h").user());
+        assertEquals("ann", users.login("ann", "pencil", "h").user());
+        assertThrows(Refusal.class, () -> users.login("ann", "pencil\0x", "h"));
+    }
+
+    @Test
     void rememberedPasswordEndsWithItsCredentials() {
         assertEquals("ann", users.login("ann", "pencil", "h").user());
         known.put("ann", ScramCredential.allOf("pen", new SecureRandom()));
