@@ -33,11 +33,10 @@ final class SecureRenewCommand implements Command {
                 .out()
                 .line("renewed " + file + " for " + options.days()
                         + " days; copy it to each broker, which takes it without a restart");
-        invocation
-                .out()
-                .line(
-                        "the earlier certificate stays valid; when all brokers have the new one, this ends it: gokafka secure revoke --serial "
-                                + Revoker.text(earlier.getSerialNumber()));
+        String howToEnd = new Revoker(options.folder()).isOwn(earlier)
+                ? "this ends it: gokafka secure revoke --serial " + Revoker.text(earlier.getSerialNumber())
+                : "take its authority out of ca.pem to end it";
+        invocation.out().line("the earlier certificate stays valid; when all brokers have the new one, " + howToEnd);
         return ExitCode.OK;
     }
 }

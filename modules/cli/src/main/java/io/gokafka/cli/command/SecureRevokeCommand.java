@@ -47,6 +47,7 @@ final class SecureRevokeCommand implements Command {
                 .line("revoked the serial "
                         + serials.stream().map(Revoker::text).collect(Collectors.joining(", ")) + " in " + list
                         + "; copy that file to each broker, beside its ca.pem. A broker takes it without a restart");
+        user.ifPresent(revoker::checkNoneIsLeft);
         return ExitCode.OK;
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CRLException;
+import java.security.cert.Certificate;
 import java.security.cert.X509CRL;
 import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
@@ -35,19 +36,39 @@ public final class Revoker {
         authority = folder.authority();
     }
 
-    /** The serial numbers of all certificates that the folder has made for a user; at least one. */
+    /** The serial numbers of all certificates that the folder's authority has signed for a user; at least one. */
     public List<BigInteger> ofUser(String user) {
-        List<BigInteger> serials = Stream.of(SecureFolder.ISSUED, "clients/" + user + ".pem")
-                .flatMap(name -> folder.certificatesIn(name).stream())
-                .filter(each -> each.getSubjectX500Principal().getName().equals("CN=" + user) && isOwn(each))
+        List<BigInteger> serials = certificatesOf(user)
+                .filter(this::isOwn)
                 .map(X509Certificate::getSerialNumber)
-                .distinct()
                 .toList();
         if (serials.isEmpty()) {
+            checkNoneIsLeft(user);
             throw CliException.usage(folder.path() + " knows no certificate of the user '" + user
                     + "': name the certificate by --file or by --serial");
         }
         return serials;
+    }
+
+    /** Fails when another authority in {@code ca.pem} has signed a certificate of the user, as while the authority is changed. */
+    public void checkNoneIsLeft(String user) {
+        List<X509Certificate> trusted = folder.certificatesIn("ca.pem");
+        List<String> left = certificatesOf(user)
+                .filter(each -> !isOwn(each) && trusted.stream().anyMatch(issuer -> hasSigned(issuer, each)))
+                .map(each -> text(each.getSerialNumber()))
+                .toList();
+        if (!left.isEmpty()) {
+            throw CliException.failed("the certificate of '" + user + "' with the serial " + String.join(", ", left)
+                    + " was not revoked: ca.key is not the key of its authority. Take that authority out of ca.pem on"
+                    + " each broker, or take the user's rights by 'gokafka acls deny'");
+        }
+    }
+
+    private Stream<X509Certificate> certificatesOf(String user) {
+        return Stream.of(SecureFolder.ISSUED, "clients/" + user + ".pem")
+                .flatMap(name -> folder.certificatesIn(name).stream())
+                .filter(each -> each.getSubjectX500Principal().getName().equals("CN=" + user))
+                .distinct();
     }
 
     /** The serial number of the first certificate in a file. */
@@ -115,9 +136,14 @@ public final class Revoker {
         }
     }
 
-    private boolean isOwn(X509Certificate certificate) {
+    /** Whether {@code ca.key} has signed a certificate. Only such a certificate can be revoked. */
+    public boolean isOwn(X509Certificate certificate) {
+        return hasSigned(authority.getCertificate(), certificate);
+    }
+
+    private static boolean hasSigned(Certificate issuer, X509Certificate certificate) {
         try {
-            certificate.verify(authority.getCertificate().getPublicKey());
+            certificate.verify(issuer.getPublicKey());
             return true;
         } catch (GeneralSecurityException _) {
             return false;

@@ -55,6 +55,15 @@ class SecureFolderTest {
                 lists.stream().map(SecureFolderTest::serials).toList());
         lists.getLast().verify(next.authority().getCertificate().getPublicKey());
 
+        revoker.checkNoneIsLeft("ann");
+        Files.copy(old.certify("bob", 1).getFirst(), next.path().resolve("clients/bob.pem"));
+        String left = String.valueOf(
+                assertThrows(CliException.class, () -> revoker.ofUser("bob")).getMessage());
+        assertTrue(left.contains(Revoker.text(first(next, "clients/bob.pem").getSerialNumber())), left);
+        next.certify("bob", 1);
+        assertEquals(1, revoker.ofUser("bob").size());
+        assertThrows(CliException.class, () -> revoker.checkNoneIsLeft("bob"));
+
         assertThrows(CliException.class, () -> revoker.ofUser("nobody"));
         assertThrows(CliException.class, () -> revoker.ofFile(old.path().resolve("broker.pem")));
         List<BigInteger> inUse = List.of(revoker.ofFile(next.path().resolve("broker.pem")));
