@@ -3,6 +3,7 @@ package io.gokafka.broker.plugin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.Gson;
 import com.google.re2j.Pattern;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.gokafka.api.storage.StorageProvider;
@@ -14,9 +15,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Plugins that are modules, in a process whose boot layer holds gokafka's modules, as the image has it. */
 class PluginModulesTest {
@@ -121,15 +129,19 @@ class PluginModulesTest {
     }
 
     private List<String> run() throws Exception {
-        String gokafka = TestJar.api()
-                + File.pathSeparator
-                + TestJar.locationOf(Plugins.class)
-                + File.pathSeparator
-                + TestJar.locationOf(Pattern.class)
-                + File.pathSeparator
-                + TestJar.locationOf(JWKSet.class)
-                + File.pathSeparator
-                + TestJar.locationOf(ConsoleFile.class);
+        String gokafka = Stream.of(
+                        Plugins.class,
+                        Pattern.class,
+                        JWKSet.class,
+                        ConsoleFile.class,
+                        Gson.class,
+                        Server.class,
+                        HttpField.class,
+                        EndPoint.class,
+                        Callback.class,
+                        LoggerFactory.class)
+                .map(type -> TestJar.locationOf(type).toString())
+                .collect(Collectors.joining(File.pathSeparator, TestJar.api() + File.pathSeparator, ""));
         String export = "io.gokafka.broker/io.gokafka.broker.plugin=probe";
         Path probe = new TestJar(temp)
                 .source("module-info.java", "module probe { requires io.gokafka.broker; }")
