@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.Session;
@@ -95,7 +96,7 @@ final class Link {
             try {
                 admission.loggedIn(session.get());
             } catch (RequestException e) {
-                refused(e.getMessage() + "; see kafka-max-connections");
+                refused(e.getMessage() + (e.code() == ErrorCode.OVERLOADED ? "; see kafka-max-connections" : ""));
                 throw e;
             }
         }
