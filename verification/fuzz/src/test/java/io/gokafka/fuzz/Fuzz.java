@@ -44,8 +44,7 @@ public final class Fuzz<T> {
     final List<byte[]> words = new ArrayList<>();
     UnaryOperator<byte[]> repair = bytes -> bytes;
 
-    @Nullable
-    Writer<T> writer;
+    @Nullable Writer<T> writer;
 
     Function<T, Object> content = value -> value;
     long fixedBytes = 1 << 20;
