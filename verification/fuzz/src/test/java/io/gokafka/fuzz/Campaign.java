@@ -20,7 +20,7 @@ import java.util.concurrent.FutureTask;
  * One run of the fuzz test of a parser. The same seed gives the same inputs in the same order. The system properties are:
  *
  * <ul>
- *   <li>{@code fuzz.seconds}: CPU time for each parser, instead of its fixed number of inputs.
+ *   <li>{@code fuzz.seconds}: each parser goes on after its fixed number of inputs, until it has run for so long.
  *   <li>{@code fuzz.seed}: 1 by default; a random seed by default with {@code fuzz.seconds}.
  *   <li>{@code fuzz.input}: a file that a failed run has written. Only the parser that the file is named for runs, with this input.
  *   <li>{@code fuzz.folder}: where such files are written; {@code target/fuzz} by default.
@@ -46,6 +46,7 @@ final class Campaign<T> {
     private final Fuzz<T> target;
     private final Properties properties;
     private final long seed;
+    private final long began = System.nanoTime();
     private final Judge<T> judge;
     private final Set<String> faultKinds = new HashSet<>();
     private final List<AssertionError> faults = new CopyOnWriteArrayList<>();
@@ -105,7 +106,9 @@ final class Campaign<T> {
                 throw new AssertionError("an invalid input is accepted: " + shown(input));
             }
         }
-        target.found.forEach(this::check);
+        target.found.stream()
+                .takeWhile(_ -> !faultKinds.contains(Judge.TOO_SLOW))
+                .forEach(this::check);
         for (byte[] sample : target.samples.subList(0, Math.min(target.samples.size(), MOST_REPEATED))) {
             check(target.repair.apply(Bytes.repeat(sample, Mutator.LARGEST / Math.max(1, sample.length))));
         }
@@ -159,7 +162,9 @@ final class Campaign<T> {
         String seconds = target.inputs == 0 ? null : properties.getProperty("fuzz.seconds");
         return faults.size() < MOST_FAULTS
                 && !faultKinds.contains(Judge.TOO_SLOW)
-                && (tried < target.inputs || (seconds != null && cpuTime().toSeconds() < Long.parseLong(seconds)));
+                && (tried < target.inputs
+                        || (seconds != null
+                                && Duration.ofNanos(System.nanoTime() - began).toSeconds() < Long.parseLong(seconds)));
     }
 
     private Verdict check(byte[] input) {

@@ -12,6 +12,9 @@ record NameRules(List<Rule> rules) implements UnaryOperator<String> {
     private static final Pattern RULE =
             Pattern.compile("\\G\\s*(?:DEFAULT|RULE:((?:\\\\.|[^\\\\/])*+)/((?:\\\\.|[^\\\\/])*+)/([LU]?))\\s*(?:,|$)");
 
+    /** The time to compile a pattern can grow with the square of its length. */
+    private static final int LONGEST_PATTERN = 10_000;
+
     /** One rule; {@code letters} is L or U for lower or upper case, or empty. */
     record Rule(Pattern pattern, String replacement, String letters) {}
 
@@ -23,7 +26,7 @@ record NameRules(List<Rule> rules) implements UnaryOperator<String> {
             rules.add(
                     found.group(1) == null
                             ? new Rule(Pattern.compile("(?s).*"), "$0", "")
-                            : checked(new Rule(Pattern.compile(found.group(1)), found.group(2), found.group(3))));
+                            : checked(new Rule(compile(found.group(1)), found.group(2), found.group(3))));
             end = found.end();
         }
         if (rules.isEmpty() || end < text.length()) {
@@ -31,6 +34,14 @@ record NameRules(List<Rule> rules) implements UnaryOperator<String> {
                     "'" + text.substring(end) + "' is no rule such as RULE:^CN=([^,]+).*$/$1/");
         }
         return new NameRules(List.copyOf(rules));
+    }
+
+    private static Pattern compile(String pattern) {
+        if (pattern.length() > LONGEST_PATTERN) {
+            throw new IllegalArgumentException("a pattern has " + pattern.length() + " characters, and the limit is "
+                    + LONGEST_PATTERN + "; split it into several rules");
+        }
+        return Pattern.compile(pattern);
     }
 
     /** A replacement that names a group which is not there would fail only when a client comes. */

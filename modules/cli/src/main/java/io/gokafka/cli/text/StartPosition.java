@@ -49,7 +49,12 @@ public sealed interface StartPosition {
                 if (text.matches("[0-9]{1,18}")) {
                     yield new AtOffset(Long.parseLong(text));
                 }
-                yield new AtTime(text.startsWith("-") ? ago(text, clock) : time(text, clock));
+                Instant time = text.startsWith("-") ? ago(text, clock) : time(text, clock);
+                if (time.isBefore(Instant.ofEpochMilli(Long.MIN_VALUE))
+                        || time.isAfter(Instant.ofEpochMilli(Long.MAX_VALUE))) {
+                    throw unknown(text);
+                }
+                yield new AtTime(time);
             }
         };
     }

@@ -151,6 +151,11 @@ final class SparseIndex {
         index.fields = new long[Math.max(16 * FIELDS, left)];
         longs.get(index.fields, 0, left);
         index.count = left / FIELDS;
+        for (int i = 0; i < index.count; i++) {
+            if (index.field(i, 2) < 0) {
+                throw new IllegalArgumentException("the index has a negative position");
+            }
+        }
         return index;
     }
 }

@@ -74,6 +74,7 @@ class SettingsFuzzTest {
                 .refusesWith(IllegalArgumentException.class)
                 .samples("DEFAULT", "RULE:^CN=(.*?),OU=a\\/b.*$/$1/L, RULE:(?<n>.*)/${n}/,DEFAULT")
                 .refuses("RULE:/$1/")
+                .refuses("RULE:" + "a".repeat(100_000) + "//")
                 .refuses("RULE:" + "a".repeat(100_000))
                 .words("RULE:", "$2", "DEFAULT,")
                 .run();

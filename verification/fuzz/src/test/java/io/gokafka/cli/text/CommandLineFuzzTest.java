@@ -42,6 +42,7 @@ class CommandLineFuzzTest {
                 })
                 .refusesWith(IllegalArgumentException.class)
                 .samples("end", "17", "-30m", "-7000d", "2025-06-01", "+100000000-06-01", "2025-06-01T12:00:00+02:00")
+                .refuses("+300000000-06-01")
                 .run();
     }
 

@@ -1,5 +1,6 @@
 package io.gokafka.storage.file;
 
+import static io.gokafka.fuzz.Bytes.hex;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.LogId;
@@ -44,6 +45,10 @@ class LogFolderFuzzTest {
     private static final LogConfig SMALL_SEGMENTS = new LogConfig(300, Duration.ofDays(7));
     private static final Clock CLOCK = Clock.fixed(Instant.ofEpochMilli(Batches.TIME), ZoneOffset.UTC);
     private static final int FRAME_HEADER = 12;
+    private static final String INDEX_WITH_NEGATIVE_POSITION =
+            "676b69310000008826a067d5000000000000012300000000000000407fffffffffffffff0000000000000001000000000000"
+                    + "00db000000000000000200000de0b6b3a763ffff0000000000490000018bcfe5680000000000000000030000000000000002"
+                    + "00000000000000920000018bcfe568000000000000000004000000000000000300000000000000db0000018bcfe56800";
 
     @TempDir
     Path root;
@@ -79,6 +84,7 @@ class LogFolderFuzzTest {
                 .refusesWith(OffsetOutOfRangeException.class)
                 .found(repairFrame(Arrays.copyOf(sample, FRAME_HEADER))) // no content
                 .found(repairFrame(Bytes.join(Arrays.copyOf(sample, FRAME_HEADER), new byte[36]))) // no segment
+                .found(hex(INDEX_WITH_NEGATIVE_POSITION))
                 .samples(List.of(sample))
                 .repairsWith(ending.endsWith(".log") ? Repairs::batches : LogFolderFuzzTest::repairFrame)
                 .mayAllocateMiB(8)
