@@ -51,7 +51,7 @@ public final class Access {
         List<ScramCredential> set = new ArrayList<>();
         // A user who may change users can be denied to list them.
         caller
-                .anyBroker(
+                .ask(
                         new DescribeUsers(),
                         failure -> failure.code() == ErrorCode.CLUSTER_DENIED
                                 ? Optional.of(new DescribeUsers.Result(List.of()))
@@ -61,7 +61,7 @@ public final class Access {
                 .filter(user -> user.name().equals(name))
                 .forEach(user -> set.addAll(user.credentialsOf(password)));
         set.addAll(fresh);
-        caller.anyBroker(new AlterUser(name, set, List.of(), Optional.of(true)));
+        caller.ask(new AlterUser(name, set, List.of(), Optional.of(true)));
     }
 
     /** Deletes a user, which ends its sessions. Its rules and quotas stay, as in Kafka. */
@@ -73,43 +73,42 @@ public final class Access {
 
     /** The users that have a password, by name. */
     public List<DescribeUsers.User> users() {
-        return caller.anyBroker(new DescribeUsers()).users();
+        return caller.ask(new DescribeUsers()).users();
     }
 
     /** Adds rules, all or none. One that is there already is no error. */
     public void addRules(List<Acl> rules) {
-        caller.anyBroker(new AlterAcls(rules, List.of()));
+        caller.ask(new AlterAcls(rules, List.of()));
     }
 
     /** Removes the rules that any of the filters selects, and returns them. */
     public List<Acl> removeRules(List<AclFilter> filters) {
-        return caller.anyBroker(new AlterAcls(List.of(), filters)).removed();
+        return caller.ask(new AlterAcls(List.of(), filters)).removed();
     }
 
     /** The rules that a filter selects, oldest first. */
     public List<Acl> rules(AclFilter filter) {
-        return caller.anyBroker(new DescribeAcls(filter)).acls();
+        return caller.ask(new DescribeAcls(filter)).acls();
     }
 
     /** Whether a user has a right, and why; see {@link CheckAccess}. */
     public CheckAccess.Result check(String user, String host, Right right) {
-        return caller.anyBroker(new CheckAccess(user, host, right));
+        return caller.ask(new CheckAccess(user, host, right));
     }
 
     /** Sets some quotas of an entity, and takes others away. */
     public void alterQuotas(QuotaEntity entity, Map<QuotaType, Double> set, List<QuotaType> remove) {
-        caller.anyBroker(new AlterQuotas(entity, set, remove, false));
+        caller.ask(new AlterQuotas(entity, set, remove, false));
     }
 
     /** The quotas of each entity that has any. */
     public Map<QuotaEntity, Map<QuotaType, Double>> quotas() {
-        return caller.anyBroker(new DescribeQuotas()).quotas();
+        return caller.ask(new DescribeQuotas()).quotas();
     }
 
     /** After an attempt whose answer was lost, {@code done} shows that it was carried out. */
     private void alter(AlterUser request, ErrorCode done) {
-        caller.anyBroker(
-                request, failure -> failure.code() == done ? Optional.of(new AlterUser.Result()) : Optional.empty());
+        caller.ask(request, failure -> failure.code() == done ? Optional.of(new AlterUser.Result()) : Optional.empty());
     }
 
     private static List<ScramCredential> credentials(String password) {

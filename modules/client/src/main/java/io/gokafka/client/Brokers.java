@@ -83,7 +83,7 @@ public final class Brokers {
      * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_BROKER} when it is no member
      */
     public void remove(BrokerId id) {
-        caller.anyBroker(
+        caller.ask(
                 new RemoveBroker(id),
                 failure -> failure.code() == ErrorCode.UNKNOWN_BROKER
                         ? Optional.of(new RemoveBroker.Result())
@@ -97,7 +97,7 @@ public final class Brokers {
      *     {@code UNKNOWN_BROKER} when it is no member, or none any more
      */
     public void cancelRemoval(BrokerId id) {
-        caller.anyBroker(
+        caller.ask(
                 new RemoveBroker(id, true),
                 failure -> failure.code() == ErrorCode.INVALID_REQUEST
                         ? Optional.of(new RemoveBroker.Result())
@@ -106,7 +106,7 @@ public final class Brokers {
 
     /** The whole cluster at a glance: brokers, rates, moves with their progress, and what needs attention. */
     public DescribeStatus.Result status() {
-        return caller.anyBroker(new DescribeStatus());
+        return caller.ask(new DescribeStatus());
     }
 
     /** Changes what a broker logs until its next start, and returns all its levels; see {@link AlterLogLevels}. */

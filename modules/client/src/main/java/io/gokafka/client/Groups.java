@@ -55,13 +55,12 @@ public final class Groups {
      * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_GROUP} when there is none
      */
     public DescribeGroup.Result describe(String group) {
-        return caller.coordinatorOf(group, new DescribeGroup(group));
+        return caller.ask(new DescribeGroup(group));
     }
 
     /** The committed offsets of a group; none when there is no such group. */
     public Map<TopicPartition, CommittedOffset> offsets(String group) {
-        return caller.coordinatorOf(group, new FetchOffsets(group, Optional.empty()))
-                .offsets();
+        return caller.ask(new FetchOffsets(group, Optional.empty())).offsets();
     }
 
     /**
@@ -74,7 +73,7 @@ public final class Groups {
     public void commit(String group, Map<TopicPartition, Long> offsets) {
         Map<TopicPartition, CommittedOffset> committed = new HashMap<>();
         offsets.forEach((partition, offset) -> committed.put(partition, CommittedOffset.of(offset)));
-        caller.coordinatorOf(group, new CommitOffsets(group, Optional.empty(), committed)).failures().values().stream()
+        caller.ask(new CommitOffsets(group, Optional.empty(), committed)).failures().values().stream()
                 .findFirst()
                 .ifPresent(failure -> {
                     throw failure.toException();
@@ -88,7 +87,7 @@ public final class Groups {
      * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_GROUP} when there is none
      */
     public Map<TopicPartition, Failure> deleteOffsets(String group, Set<TopicPartition> partitions) {
-        return caller.coordinatorOf(group, new DeleteOffsets(group, partitions)).failures();
+        return caller.ask(new DeleteOffsets(group, partitions)).failures();
     }
 
     /**
@@ -99,7 +98,7 @@ public final class Groups {
      * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_MEMBER} and others
      */
     public void removeMember(String group, LeaveGroup.Member member) {
-        caller.coordinatorOf(group, new LeaveGroup(group, List.of(member))).failures().stream()
+        caller.ask(new LeaveGroup(group, List.of(member))).failures().stream()
                 .flatMap(Optional::stream)
                 .findFirst()
                 .ifPresent(failure -> {
@@ -113,6 +112,6 @@ public final class Groups {
      * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_GROUP} or {@code GROUP_NOT_EMPTY}
      */
     public void delete(String group) {
-        caller.coordinatorOf(group, new DeleteGroup(group));
+        caller.ask(new DeleteGroup(group));
     }
 }

@@ -44,12 +44,12 @@ public final class Partitions {
     public long deleteRecords(TopicPartition partition, long offset) {
         DeleteRecords request =
                 new DeleteRecords(partition.topic(), partition.partition(), offset, caller.requestTimeout());
-        return caller.leaderOf(partition, request).logStartOffset();
+        return caller.ask(request).logStartOffset();
     }
 
     /** The idempotent producers that a partition remembers. */
     public List<DescribeProducers.Producer> producers(TopicPartition partition) {
-        return caller.leaderOf(partition, new DescribeProducers(partition.topic(), partition.partition()))
+        return caller.ask(new DescribeProducers(partition.topic(), partition.partition()))
                 .producers();
     }
 
@@ -60,7 +60,7 @@ public final class Partitions {
      * @throws io.gokafka.api.request.RequestException of code {@code INVALID_REPLICA_ASSIGNMENT} when that cannot be
      */
     public void move(TopicPartition partition, List<BrokerId> replicas) {
-        caller.anyBroker(new ReassignPartition(partition.topic(), partition.partition(), Optional.of(replicas)));
+        caller.ask(new ReassignPartition(partition.topic(), partition.partition(), Optional.of(replicas)));
     }
 
     /**
@@ -69,7 +69,7 @@ public final class Partitions {
      * @throws io.gokafka.api.request.RequestException of code {@code NO_REASSIGNMENT} when it is not being moved
      */
     public void stopMoving(TopicPartition partition) {
-        caller.anyBroker(
+        caller.ask(
                 new ReassignPartition(partition.topic(), partition.partition(), Optional.empty()),
                 failure -> failure.code() == ErrorCode.NO_REASSIGNMENT
                         ? Optional.of(new ReassignPartition.Result())
@@ -78,7 +78,7 @@ public final class Partitions {
 
     /** All partitions that are being moved. */
     public List<ListReassignments.Reassignment> moving() {
-        return caller.anyBroker(new ListReassignments(Optional.empty())).reassignments();
+        return caller.ask(new ListReassignments(Optional.empty())).reassignments();
     }
 
     /**
@@ -104,7 +104,7 @@ public final class Partitions {
     private boolean elect(ElectLeader request) {
         try {
             // After an attempt without an answer, "it leads" may mean that the attempt has made it the leader.
-            caller.anyBroker(
+            caller.ask(
                     request,
                     failure -> failure.code() == ErrorCode.ELECTION_NOT_NEEDED
                             ? Optional.of(new ElectLeader.Result())

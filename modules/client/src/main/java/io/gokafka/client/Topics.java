@@ -86,7 +86,7 @@ public final class Topics {
      * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_TOPIC} when there is none
      */
     public void delete(String name) {
-        caller.anyBroker(
+        caller.ask(
                 new DeleteTopic(name),
                 failure -> failure.code() == ErrorCode.UNKNOWN_TOPIC
                         ? Optional.of(new DeleteTopic.Result())
@@ -100,7 +100,7 @@ public final class Topics {
      * @throws io.gokafka.api.request.RequestException of code {@code INVALID_PARTITIONS} when it has as many
      */
     public void addPartitions(String name, int total) {
-        caller.anyBroker(
+        caller.ask(
                 new CreatePartitions(name, total, List.of(), false),
                 failure -> failure.code() == ErrorCode.INVALID_PARTITIONS
                                 && describe(name).partitions().size() == total
@@ -110,7 +110,7 @@ public final class Topics {
 
     /** All settings of a topic, by name, with where their values come from. */
     public List<DescribeConfig.Entry> settings(String name) {
-        return caller.anyBroker(new DescribeConfig(new DescribeConfig.Resource.Topic(name)))
+        return caller.ask(new DescribeConfig(new DescribeConfig.Resource.Topic(name)))
                 .entries();
     }
 
@@ -120,7 +120,7 @@ public final class Topics {
      * @throws io.gokafka.api.request.RequestException of code {@code INVALID_CONFIG} and others
      */
     public void alterSettings(String name, List<AlterTopicConfig.Change> changes) {
-        caller.anyBroker(new AlterTopicConfig(name, changes, false, false));
+        caller.ask(new AlterTopicConfig(name, changes, false, false));
     }
 
     /** Finds an offset of a partition: the first, the one after the last, or that of a time. */
@@ -132,12 +132,12 @@ public final class Topics {
     public long offset(TopicPartition partition, ListOffsets.Query query, Isolation isolation) {
         ListOffsets request =
                 new ListOffsets(partition.topic(), partition.partition(), query, Fetch.ANY_TERM, isolation);
-        return caller.leaderOf(partition, request).offset();
+        return caller.ask(request).offset();
     }
 
     private Metadata.Topic create(CreateTopic request) {
         // After an attempt without an answer, "it exists" means that the attempt has created it.
-        return caller.anyBroker(
+        return caller.ask(
                         request,
                         failure -> failure.code() == ErrorCode.TOPIC_EXISTS
                                 ? Optional.of(new CreateTopic.Result(describe(request.name())))

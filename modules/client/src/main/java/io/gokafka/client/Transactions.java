@@ -47,8 +47,7 @@ public final class Transactions {
      * @throws RequestException of code {@code UNKNOWN_TRANSACTIONAL_ID} when there is none
      */
     public DescribeTransaction.Result describe(String transactionalId) {
-        return caller.transactionCoordinatorOf(
-                transactionalId, new DescribeTransaction(transactionalId), caller.operation());
+        return caller.ask(new DescribeTransaction(transactionalId));
     }
 
     /**
@@ -63,7 +62,7 @@ public final class Transactions {
                 describe(transactionalId); // fails if there is none, where InitProducer would make one
         InitProducer takeOver = new InitProducer(
                 Optional.of(new InitProducer.Transactional(transactionalId, producer.timeout(), Optional.empty())));
-        caller.transactionCoordinatorOf(transactionalId, takeOver, caller.operation());
+        caller.ask(takeOver);
         return producer.state() == TransactionState.ONGOING;
     }
 
@@ -76,7 +75,7 @@ public final class Transactions {
      */
     public void abort(TopicPartition partition, long start) {
         DescribeProducers ask = new DescribeProducers(partition.topic(), partition.partition());
-        DescribeProducers.Producer producer = caller.leaderOf(partition, ask).producers().stream()
+        DescribeProducers.Producer producer = caller.ask(ask).producers().stream()
                 .filter(p -> p.transactionStart() == start)
                 .findFirst()
                 .orElseThrow(() -> new RequestException(
@@ -89,7 +88,7 @@ public final class Transactions {
                 false,
                 Math.max(0, producer.coordinatorTerm()),
                 0);
-        caller.leaderOf(partition, new WriteMarkers(List.of(marker))).failures().stream()
+        caller.ask(new WriteMarkers(List.of(marker))).failures().stream()
                 .flatMap(Optional::stream)
                 .findFirst()
                 .ifPresent(failure -> {

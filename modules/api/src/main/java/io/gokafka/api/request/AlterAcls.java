@@ -5,7 +5,7 @@ import io.gokafka.api.security.AclFilter;
 import java.util.List;
 
 /**
- * Removes rules, then adds rules. All changes are made, or none. For any broker; fails with {@code SECURITY_DISABLED} where security is off.
+ * Removes ACLs, then adds ACLs. All changes are made, or none. Fails with {@code SECURITY_DISABLED} where security is off.
  *
  * @param add rules to add; one that is there already is no error
  * @param remove selects the rules to remove
@@ -14,6 +14,11 @@ public record AlterAcls(List<Acl> add, List<AclFilter> remove) implements Reques
     public AlterAcls {
         add = List.copyOf(add);
         remove = List.copyOf(remove);
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /**

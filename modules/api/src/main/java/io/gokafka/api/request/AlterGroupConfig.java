@@ -3,8 +3,8 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Changes settings of a consumer group, which need not exist yet. All changes are made, or none. For any broker; fails with
- * {@code UNSUPPORTED} while a broker of the cluster is of a version that does not know such settings.
+ * Changes settings of a consumer group, which need not exist yet. All changes are made, or none. Fails with {@code UNSUPPORTED} while a
+ * broker of the cluster is of a version that does not know such settings.
  *
  * @param group the group's name
  * @param changes what to change
@@ -16,6 +16,11 @@ public record AlterGroupConfig(
         implements Request<AlterGroupConfig.Result> {
     public AlterGroupConfig {
         changes = List.copyOf(changes);
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /** They are changed, or could be. */

@@ -15,6 +15,11 @@ public record AlterLogLevels(Map<String, String> levels, boolean validateOnly)
         levels = Copies.of(levels);
     }
 
+    @Override
+    public Destination.ChosenBroker destination() {
+        return new Destination.ChosenBroker();
+    }
+
     /** The levels afterwards: of {@code root}, of gokafka's packages, and of all loggers that were changed. */
     public record Result(Map<String, String> levels) implements Response {
         public Result {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Changes the quotas of one entity. All changes are made, or none. For any broker.
+ * Changes the quotas of one entity. All changes are made, or none.
  *
  * @param entity whom they are for
  * @param set new limits, each more than 0
@@ -18,6 +18,11 @@ public record AlterQuotas(QuotaEntity entity, Map<QuotaType, Double> set, List<Q
     public AlterQuotas {
         set = Map.copyOf(set);
         remove = List.copyOf(remove);
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /** They are changed, or could be. */

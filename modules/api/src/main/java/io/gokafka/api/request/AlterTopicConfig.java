@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes settings of a topic; they take effect within seconds on all replicas. All changes are made, or none. For any broker.
+ * Changes settings of a topic; they take effect within seconds on all replicas. All changes are made, or none.
  *
  * @param topic the topic
  * @param changes what to change
@@ -15,6 +15,11 @@ public record AlterTopicConfig(String topic, List<Change> changes, boolean repla
         implements Request<AlterTopicConfig.Result> {
     public AlterTopicConfig {
         changes = List.copyOf(changes);
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /** What to do with a setting. */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Creates a user, changes its password, or deletes it. A user exists while it has a credential. For any broker; fails with {@code
- * UNSUPPORTED} where security is off.
+ * Creates a user, changes the user's password, or deletes the user. A user exists while it has a credential. Fails with {@code UNSUPPORTED}
+ * where security is off.
  *
  * @param name 1 to 255 characters, none of them a control character
  * @param set credentials that replace those of the same mechanisms. Replacing one credential removes the other one, which has the old
@@ -22,6 +22,11 @@ public record AlterUser(String name, List<ScramCredential> set, List<ScramMechan
     public AlterUser {
         set = List.copyOf(set);
         remove = List.copyOf(remove);
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /** The change is durable. Sessions with a credential that is gone end within seconds. */

@@ -3,13 +3,18 @@ package io.gokafka.api.request;
 import io.gokafka.api.security.Right;
 
 /**
- * Asks whether a user has a right, and why. For any broker; fails with {@code SECURITY_DISABLED} where security is off.
+ * Asks whether a user has a right, and why. Fails with {@code SECURITY_DISABLED} where security is off.
  *
  * @param user the user's name
  * @param host the IP address that it connects from; with {@code *}, only rules for all hosts count
  * @param right what it wants to do
  */
 public record CheckAccess(String user, String host, Right right) implements Request<CheckAccess.Result> {
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
+    }
+
     /**
      * The verdict.
      *

@@ -3,8 +3,7 @@ package io.gokafka.api.request;
 import java.util.Optional;
 
 /**
- * A sign of life of a member of a classic group. Fails with {@code REBALANCE_IN_PROGRESS} when it has to join again. For the group's
- * coordinator.
+ * The heartbeat of a member of a classic group. Fails with {@code REBALANCE_IN_PROGRESS} when the member has to join again.
  *
  * @param group the group
  * @param memberId the member
@@ -13,6 +12,11 @@ import java.util.Optional;
  */
 public record ClassicHeartbeat(String group, String memberId, Optional<String> instanceId, int generation)
         implements Request<ClassicHeartbeat.Result> {
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
+    }
+
     /** All is as it was. */
     public record Result() implements Response {}
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stores where a group goes on reading; durable and replicated when it is answered. For the group's coordinator.
+ * Stores the offsets at which a group resumes. The offsets are durable and replicated when the request is answered.
  *
  * @param group the group
  * @param member the member that commits; empty for a group without members (a consumer with its own assignment, an operator)
@@ -25,6 +25,11 @@ public record CommitOffsets(
 
     public CommitOffsets {
         offsets = Copies.of(offsets);
+    }
+
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
     }
 
     /**

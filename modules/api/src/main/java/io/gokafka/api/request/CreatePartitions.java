@@ -4,7 +4,7 @@ import io.gokafka.api.BrokerId;
 import java.util.List;
 
 /**
- * Gives a topic more partitions; what is there stays where it is. For any broker.
+ * Gives a topic more partitions. Existing records stay in their partitions.
  *
  * @param topic the topic
  * @param total how many partitions it shall have, more than now
@@ -15,6 +15,11 @@ public record CreatePartitions(String topic, int total, List<List<BrokerId>> ass
         implements Request<CreatePartitions.Result> {
     public CreatePartitions {
         assignments = assignments.stream().map(List::copyOf).toList();
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /** It has them, or could have them. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates a topic. For any broker; answered when the partitions have leaders, or at the latest after some seconds.
+ * Creates a topic. Answered when the partitions have leaders, or at the latest after some seconds.
  *
  * @param name see {@link io.gokafka.api.TopicNames}
  * @param partitions 1 or more; 0 for the cluster's default
@@ -32,6 +32,11 @@ public record CreateTopic(
     public CreateTopic(
             String name, int partitions, int replicationFactor, Map<String, String> configs, boolean validateOnly) {
         this(name, partitions, replicationFactor, configs, validateOnly, List.of());
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /** The topic as it was created, or would be. */

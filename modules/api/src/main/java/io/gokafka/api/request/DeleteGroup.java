@@ -1,11 +1,16 @@
 package io.gokafka.api.request;
 
 /**
- * Forgets a group without members, and its offsets. For its coordinator.
+ * Deletes a group without members, and the group's offsets.
  *
  * @param group the group
  */
 public record DeleteGroup(String group) implements Request<DeleteGroup.Result> {
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
+    }
+
     /** It is gone. */
     public record Result() implements Response {}
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Forgets where a group goes on reading some partitions. For the group's coordinator.
+ * Deletes a group's committed offsets of some partitions.
  *
  * @param group the group; {@code UNKNOWN_GROUP} when there is none
  * @param partitions which partitions; one that has no offset counts as done
@@ -13,6 +13,11 @@ import java.util.Set;
 public record DeleteOffsets(String group, Set<TopicPartition> partitions) implements Request<DeleteOffsets.Result> {
     public DeleteOffsets {
         partitions = Copies.of(partitions);
+    }
+
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
     }
 
     /**

@@ -3,8 +3,8 @@ package io.gokafka.api.request;
 import java.time.Duration;
 
 /**
- * Deletes the records of a partition below an offset, for good. For its leader; answered when a majority of the replicas knows it.
- * Of a topic that is compacted and nothing else it is refused with {@code UNSUPPORTED}.
+ * Deletes the records of a partition below an offset, for good. Answered when a majority of the replicas knows the new log start offset.
+ * Fails with {@code UNSUPPORTED} for a topic that is only compacted.
  *
  * @param topic the topic
  * @param partition the partition
@@ -15,6 +15,11 @@ public record DeleteRecords(String topic, int partition, long offset, Duration t
         implements Request<DeleteRecords.Result> {
     /** Delete all that is committed. */
     public static final long HIGH_WATERMARK = -1;
+
+    @Override
+    public Destination.PartitionLeader destination() {
+        return new Destination.PartitionLeader(topic, partition);
+    }
 
     /**
      * They are gone.

@@ -7,6 +7,11 @@ import java.util.Optional;
 
 /** Describes the broker that answers. */
 public record DescribeBroker() implements Request<DescribeBroker.Result> {
+    @Override
+    public Destination.ChosenBroker destination() {
+        return new Destination.ChosenBroker();
+    }
+
     /**
      * What it says of itself.
      *

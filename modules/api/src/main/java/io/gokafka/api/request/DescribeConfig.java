@@ -5,11 +5,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells the settings of a topic, a consumer group or a broker. Those of topics and groups: for any broker; a broker tells its own.
+ * Returns the settings of a topic, a consumer group or a broker.
  *
  * @param resource whose settings
  */
 public record DescribeConfig(Resource resource) implements Request<DescribeConfig.Result> {
+    /** A broker returns its own settings. Any broker returns the settings of a topic or a group. */
+    @Override
+    public Destination destination() {
+        return resource instanceof Resource.Broker(BrokerId id)
+                ? new Destination.NamedBroker(id)
+                : new Destination.AnyBroker();
+    }
+
     /** Whose settings. */
     public sealed interface Resource {
         /**

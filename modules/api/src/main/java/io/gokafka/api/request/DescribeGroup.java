@@ -5,11 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Describes a group. For its coordinator.
+ * Describes a group.
  *
  * @param group the group
  */
 public record DescribeGroup(String group) implements Request<DescribeGroup.Result> {
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
+    }
+
     /**
      * The group.
      *

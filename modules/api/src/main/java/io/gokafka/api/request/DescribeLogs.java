@@ -15,6 +15,11 @@ public record DescribeLogs(Optional<Set<TopicPartition>> partitions) implements 
         partitions = partitions.map(Copies::of);
     }
 
+    @Override
+    public Destination.ChosenBroker destination() {
+        return new Destination.ChosenBroker();
+    }
+
     /**
      * The logs.
      *

@@ -3,12 +3,17 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Lists the idempotent producers that a partition remembers. For its leader.
+ * Lists the idempotent producers that a partition remembers.
  *
  * @param topic the topic
  * @param partition the partition
  */
 public record DescribeProducers(String topic, int partition) implements Request<DescribeProducers.Result> {
+    @Override
+    public Destination.PartitionLeader destination() {
+        return new Destination.PartitionLeader(topic, partition);
+    }
+
     /** The producers. */
     public record Result(List<Producer> producers) implements Response {
         public Result {

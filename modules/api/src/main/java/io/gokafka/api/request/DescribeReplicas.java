@@ -6,13 +6,18 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Asks a broker which replicas do not take part, though their brokers may be reached: its own, and the followers in partitions that it leads.
- * For each broker, which answers for itself.
+ * Asks a broker which replicas do not take part, though their brokers may be reached: the broker's own replicas, and the followers in
+ * partitions that the broker leads.
  *
  * @param known the version of the answer that the asker has; 0 when it has none
  * @param maxWait how long the answer is held back while the broker has nothing new to say
  */
 public record DescribeReplicas(long known, Duration maxWait) implements Request<DescribeReplicas.Result> {
+    @Override
+    public Destination.ChosenBroker destination() {
+        return new Destination.ChosenBroker();
+    }
+
     /**
      * What the broker says.
      *

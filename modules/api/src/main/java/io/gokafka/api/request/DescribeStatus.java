@@ -6,8 +6,16 @@ import io.gokafka.api.TopicPartition;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The whole cluster at a glance. For any broker, which asks the others; it takes up to a few seconds when one does not answer. */
+/**
+ * The whole cluster at a glance. The broker that answers asks the other brokers, which takes up to a few seconds when one of them is
+ * silent.
+ */
 public record DescribeStatus() implements Request<DescribeStatus.Result> {
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
+    }
+
     /**
      * The status.
      *

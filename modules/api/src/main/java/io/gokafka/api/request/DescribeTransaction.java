@@ -5,11 +5,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Describes a transactional producer and its last transaction. For its coordinator. Fails with {@code UNKNOWN_TRANSACTIONAL_ID}.
+ * Describes a transactional producer and its last transaction. Fails with {@code UNKNOWN_TRANSACTIONAL_ID}.
  *
  * @param transactionalId the producer's name
  */
 public record DescribeTransaction(String transactionalId) implements Request<DescribeTransaction.Result> {
+    @Override
+    public Destination.TransactionCoordinator destination() {
+        return new Destination.TransactionCoordinator(transactionalId);
+    }
+
     /**
      * The producer.
      *

@@ -9,6 +9,11 @@ import java.util.Map;
 
 /** What the broker that answers holds and has done. Brokers ask each other for it, to tell of the whole cluster. */
 public record DescribeUsage() implements Request<DescribeUsage.Result> {
+    @Override
+    public Destination.ChosenBroker destination() {
+        return new Destination.ChosenBroker();
+    }
+
     /**
      * Its figures.
      *

@@ -6,8 +6,13 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** Lists the users that have a password. For any broker. */
+/** Lists the users that have a password. */
 public record DescribeUsers() implements Request<DescribeUsers.Result> {
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
+    }
+
     /** The users, by name. */
     public record Result(List<User> users) implements Response {
         public Result {

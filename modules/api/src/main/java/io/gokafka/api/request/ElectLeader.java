@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the preferred replica of a partition, the first of its replicas, its leader; or lets a partition go on that has lost a majority of its
- * replicas for good. For any broker.
+ * Makes the preferred replica of a partition, the first of its replicas, its leader; or lets a partition go on that has lost a majority of
+ * its replicas for good.
  *
  * @param topic the topic
  * @param partition its number
@@ -29,6 +29,12 @@ public record ElectLeader(String topic, int partition, boolean unclean, Optional
     /** Elects the preferred replica, or the best that is left. */
     public ElectLeader(String topic, int partition, boolean unclean) {
         this(topic, partition, unclean, Optional.empty());
+    }
+
+    /** Any broker; with {@link #needed}, the broker that the sender has chosen as the new leader. */
+    @Override
+    public Destination destination() {
+        return needed.isPresent() ? new Destination.ChosenBroker() : new Destination.AnyBroker();
     }
 
     /**

@@ -2,7 +2,7 @@ package io.gokafka.api.request;
 
 /**
  * Finds where the records of a term end, so that a reader sees whether what it read was replaced (KIP-320; Kafka calls it
- * OffsetForLeaderEpoch). For the partition's leader.
+ * OffsetForLeaderEpoch).
  *
  * @param topic the topic
  * @param partition the partition
@@ -10,6 +10,11 @@ package io.gokafka.api.request;
  * @param term the term in question
  */
 public record EndOfTerm(String topic, int partition, long currentTerm, long term) implements Request<EndOfTerm.Result> {
+    @Override
+    public Destination.PartitionLeader destination() {
+        return new Destination.PartitionLeader(topic, partition);
+    }
+
     /**
      * The end.
      *

@@ -1,7 +1,7 @@
 package io.gokafka.api.request;
 
 /**
- * Ends a transaction. For the transactions' coordinator. The outcome is durable and replicated when it is answered; readers see it shortly afterwards.
+ * Ends a transaction. The outcome is durable and replicated when the request is answered. Readers see the outcome shortly afterwards.
  *
  * <p>A repetition gets the same answer. Fails with {@code INVALID_TRANSACTION_STATE} when the transaction has ended the other way, or none was
  * begun, {@code PRODUCER_FENCED} when the producer has a newer instance or its transaction was aborted as its time was up,
@@ -14,6 +14,11 @@ package io.gokafka.api.request;
  */
 public record EndTransaction(String transactionalId, ProducerIdentity producer, boolean commits, boolean renews)
         implements Request<EndTransaction.Result> {
+    @Override
+    public Destination.TransactionCoordinator destination() {
+        return new Destination.TransactionCoordinator(transactionalId);
+    }
+
     /**
      * It has ended.
      *

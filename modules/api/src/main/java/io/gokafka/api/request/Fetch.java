@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads committed batches from partitions, and waits a while when there are none. For the partitions' leader; a follower answers
- * as well, up to the high watermark that it knows of, when {@code anyReplica} is set.
+ * Reads committed batches from partitions, and waits a while when there are none. When {@code anyReplica} is set, a follower answers as
+ * well, up to the high watermark that the follower knows.
  *
  * @param partitions what to read; each is answered
  * @param minBytes answer once there are so many bytes, 0 or more
@@ -41,6 +41,16 @@ public record Fetch(
     /** Reads all records, whatever becomes of their transactions. */
     public Fetch(List<Partition> partitions, int minBytes, int maxBytes, Duration maxWait, boolean anyReplica) {
         this(partitions, minBytes, maxBytes, maxWait, anyReplica, Isolation.READ_UNCOMMITTED);
+    }
+
+    /** The leader of the first partition; any broker without partitions. Send one request for the partitions of each leader. */
+    @Override
+    public Destination destination() {
+        if (partitions.isEmpty()) {
+            return new Destination.AnyBroker();
+        }
+        Partition first = partitions.getFirst();
+        return new Destination.PartitionLeader(first.topic(), first.partition());
     }
 
     /**

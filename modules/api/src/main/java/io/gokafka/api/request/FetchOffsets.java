@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads where a group goes on reading. For the group's coordinator.
+ * Returns the committed offsets of a group.
  *
  * @param group the group; an unknown one has no offsets
  * @param partitions which partitions; empty for all
@@ -26,6 +26,11 @@ public record FetchOffsets(
     /** Anybody may ask. */
     public FetchOffsets(String group, Optional<List<TopicPartition>> partitions) {
         this(group, partitions, Optional.empty());
+    }
+
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
     }
 
     /**

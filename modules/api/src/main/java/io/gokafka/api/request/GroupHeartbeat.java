@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Joins a group, stays in it, leaves it. The coordinator assigns partitions; a member that must give some up says so once it has,
- * and only then another member receives them (the model of KIP-848). For the group's coordinator.
+ * Joins a group, stays in it, leaves it. The coordinator assigns partitions; a member that must give some up says so once it has, and only
+ * then another member receives them (the model of KIP-848).
  *
  * @param group the group
  * @param memberId chosen by the member, unique, the same as long as it lives
@@ -44,6 +44,11 @@ public record GroupHeartbeat(
             Optional<List<String>> topics,
             Optional<List<TopicPartition>> owned) {
         this(group, memberId, memberEpoch, rebalanceTimeout, topics, owned, Extras.NONE);
+    }
+
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
     }
 
     /**

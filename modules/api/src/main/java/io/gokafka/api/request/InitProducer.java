@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Gives a producer its id. For any broker; with a transactional id, for its coordinator.
+ * Gives a producer its id.
  *
  * <p>A transactional producer keeps its id over restarts and gets a higher epoch each time: earlier instances are refused from then on, and a
  * transaction that one of them left open is aborted first. Meanwhile the answer is {@code CONCURRENT_TRANSACTIONS}: ask again.
@@ -15,6 +15,14 @@ public record InitProducer(Optional<Transactional> transactional) implements Req
     /** Of a producer without transactions. */
     public InitProducer() {
         this(Optional.empty());
+    }
+
+    /** The coordinator of a transactional producer; any broker for other producers. */
+    @Override
+    public Destination destination() {
+        return transactional.isPresent()
+                ? new Destination.TransactionCoordinator(transactional.get().id())
+                : new Destination.AnyBroker();
     }
 
     /**

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Makes a broker a member of the cluster, or brings its addresses up to date. For any broker.
+ * Makes a broker a member of the cluster, or brings its addresses up to date.
  *
  * @param id the broker that joins
  * @param directory identifies its data directory: the same id from another directory is refused
@@ -43,6 +43,11 @@ public record JoinCluster(
     /** Of a broker that knows no features. */
     public JoinCluster(BrokerId id, UUID directory, Map<String, HostPort> endpoints, Optional<String> clusterId) {
         this(id, directory, endpoints, clusterId, 0);
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /**

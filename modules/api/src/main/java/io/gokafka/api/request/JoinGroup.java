@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Joins a classic group, or joins again after a rebalance has begun. Answered when all members have joined or the time for it is up;
- * one of them is then told to assign ({@link SyncGroup}). For the group's coordinator.
+ * Joins a classic group, or joins again after a rebalance has begun. Answered when all members have joined or the time for it is up; one of
+ * them is then told to assign ({@link SyncGroup}).
  *
  * @param group the group
  * @param memberId what the coordinator has called it; empty at first
@@ -32,6 +32,11 @@ public record JoinGroup(
         implements Request<JoinGroup.Result> {
     public JoinGroup {
         protocols = List.copyOf(protocols);
+    }
+
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
     }
 
     /**

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Has partitions join a transaction, which begins with the first of them; or only asks whether they have. For the transactions' coordinator;
- * durable and replicated when it is answered.
+ * Adds partitions to a transaction, which begins with its first partition; or only asks whether the partitions were added. The change is
+ * durable and replicated when the request is answered.
  *
  * <p>Fails with {@code PRODUCER_FENCED} when the producer has a newer instance, {@code UNKNOWN_PRODUCER} when the id is not that of the
  * transactional id, {@code CONCURRENT_TRANSACTIONS} while the producer's last transaction is being ended.
@@ -27,6 +27,11 @@ public record JoinTransaction(
         implements Request<JoinTransaction.Result> {
     public JoinTransaction {
         partitions = List.copyOf(partitions);
+    }
+
+    @Override
+    public Destination.TransactionCoordinator destination() {
+        return new Destination.TransactionCoordinator(transactionalId);
     }
 
     /**

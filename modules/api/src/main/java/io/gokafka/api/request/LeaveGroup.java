@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes members out of a group: they leave, or an operator removes them (KIP-345). For the group's coordinator.
+ * Takes members out of a group: they leave, or an operator removes them (KIP-345).
  *
  * @param group the group
  * @param members who leaves
@@ -12,6 +12,11 @@ import java.util.Optional;
 public record LeaveGroup(String group, List<Member> members) implements Request<LeaveGroup.Result> {
     public LeaveGroup {
         members = List.copyOf(members);
+    }
+
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
     }
 
     /**

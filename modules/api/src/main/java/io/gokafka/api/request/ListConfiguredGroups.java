@@ -2,8 +2,13 @@ package io.gokafka.api.request;
 
 import java.util.List;
 
-/** Lists the consumer groups that have settings of their own, whether they exist or not. For any broker. */
+/** Lists the consumer groups that have settings of their own, whether they exist or not. */
 public record ListConfiguredGroups() implements Request<ListConfiguredGroups.Result> {
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
+    }
+
     /**
      * The groups.
      *

@@ -4,6 +4,11 @@ import java.util.List;
 
 /** Lists the groups that the broker which answers coordinates. */
 public record ListGroups() implements Request<ListGroups.Result> {
+    @Override
+    public Destination.ChosenBroker destination() {
+        return new Destination.ChosenBroker();
+    }
+
     /** The groups, by name. */
     public record Result(List<Group> groups) implements Response {
         public Result {

@@ -1,7 +1,7 @@
 package io.gokafka.api.request;
 
 /**
- * Finds an offset of a partition. For its leader.
+ * Finds an offset of a partition.
  *
  * @param topic the topic
  * @param partition the partition, from 0
@@ -19,6 +19,11 @@ public record ListOffsets(String topic, int partition, Query query, long term, I
     /** A client that does not look at terms. */
     public ListOffsets(String topic, int partition, Query query) {
         this(topic, partition, query, Fetch.ANY_TERM);
+    }
+
+    @Override
+    public Destination.PartitionLeader destination() {
+        return new Destination.PartitionLeader(topic, partition);
     }
 
     /** Which offset. */

@@ -7,13 +7,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lists partitions that are being moved. For any broker.
+ * Lists partitions that are being moved.
  *
  * @param partitions which partitions; empty for all
  */
 public record ListReassignments(Optional<Set<TopicPartition>> partitions) implements Request<ListReassignments.Result> {
     public ListReassignments {
         partitions = partitions.map(Copies::of);
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /** Those that are being moved. */

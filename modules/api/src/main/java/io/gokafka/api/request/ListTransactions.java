@@ -2,8 +2,13 @@ package io.gokafka.api.request;
 
 import java.util.List;
 
-/** Lists the transactional producers that the broker which answers coordinates: ask every broker for all. */
+/** Lists the transactional producers that the broker which answers coordinates. */
 public record ListTransactions() implements Request<ListTransactions.Result> {
+    @Override
+    public Destination.ChosenBroker destination() {
+        return new Destination.ChosenBroker();
+    }
+
     /** The producers. */
     public record Result(List<Transaction> transactions) implements Response {
         public Result {

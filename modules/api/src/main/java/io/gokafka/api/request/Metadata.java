@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Describes the cluster and topics. For any broker, which answers as far as it has heard.
+ * Describes the cluster and topics, as far as the broker that answers has heard of them.
  *
  * @param topics names; one that does not exist is among the answer's failures
  * @param allTopics all topics instead
@@ -25,6 +25,11 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
     /** Topics by their names. */
     public Metadata(List<String> topics, boolean allTopics, boolean create) {
         this(topics, allTopics, create, List.of());
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /**

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Appends a batch to a partition. For the partition's leader.
+ * Appends a batch to a partition.
  *
  * <p>With the id, epoch and sequence of an idempotent producer in its header, a batch that was appended already is answered with
  * the offset it got then, and is not appended again.
@@ -38,6 +38,11 @@ public record Produce(
     /** To a topic by its name, whatever its id. */
     public Produce(String topic, int partition, Acks acks, RecordBatch batch, Duration timeout) {
         this(topic, Optional.empty(), partition, acks, batch, timeout);
+    }
+
+    @Override
+    public Destination.PartitionLeader destination() {
+        return new Destination.PartitionLeader(topic, partition);
     }
 
     /**

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Moves a partition to other brokers. Answered when it is decided; {@link ListReassignments} tells what is still under way. For any
- * broker.
+ * Moves a partition to other brokers. Answered when it is decided; {@link ListReassignments} tells what is still under way.
  *
  * @param topic the topic
  * @param partition its number
@@ -17,6 +16,11 @@ public record ReassignPartition(String topic, int partition, Optional<List<Broke
         implements Request<ReassignPartition.Result> {
     public ReassignPartition {
         replicas = replicas.map(List::copyOf);
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
     }
 
     /** It is decided. */

@@ -15,6 +15,11 @@ public record ReportLeaders(BrokerId broker, List<Led> leads) implements Request
         leads = List.copyOf(leads);
     }
 
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
+    }
+
     /**
      * A partition that the sender leads.
      *

@@ -1,9 +1,9 @@
 package io.gokafka.api.request;
 
 /**
- * Something that is asked of a broker; each kind is a record of its own that says who may answer it.
+ * Something that is asked of a broker. Each kind of request is a record.
  *
- * @param <R> the answer to it
+ * @param <R> the answer to the request
  */
 public sealed interface Request<R extends Response>
         permits AlterAcls,
@@ -57,4 +57,7 @@ public sealed interface Request<R extends Response>
                 RemoveBroker,
                 ReportLeaders,
                 SyncGroup,
-                WriteMarkers {}
+                WriteMarkers {
+    /** Which broker answers this request. */
+    Destination destination();
+}

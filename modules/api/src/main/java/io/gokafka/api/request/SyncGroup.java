@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Asks for the assignment of a member of a classic group; the leading member brings that of all. Answered when it is there. For the
- * group's coordinator.
+ * Asks for the assignment of a member of a classic group. The group's leader brings the assignments of all members. Answered when the
+ * leader has brought them.
  *
  * @param group the group
  * @param memberId the member
@@ -26,6 +26,11 @@ public record SyncGroup(
         implements Request<SyncGroup.Result> {
     public SyncGroup {
         assignments = Copies.of(assignments);
+    }
+
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
     }
 
     /**

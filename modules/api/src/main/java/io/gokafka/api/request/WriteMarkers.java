@@ -6,14 +6,22 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Writes into partitions that transactions have ended there. For the partitions' leader; asked by the transactions' coordinator, and by operators
- * who end a transaction that was left open. A repetition changes nothing.
+ * Writes markers into partitions, which say that transactions have ended there. Sent by the transaction coordinator, and by operators who
+ * end a transaction that was left open. A repetition changes nothing.
  *
  * @param markers what to write; each is answered
  */
 public record WriteMarkers(List<Marker> markers) implements Request<WriteMarkers.Result> {
     public WriteMarkers {
         markers = List.copyOf(markers);
+    }
+
+    /** The leader of the first marker's partition; any broker without markers. Send one request for the partitions of each leader. */
+    @Override
+    public Destination destination() {
+        return markers.isEmpty()
+                ? new Destination.AnyBroker()
+                : new Destination.PartitionLeader(markers.getFirst().partition());
     }
 
     /**

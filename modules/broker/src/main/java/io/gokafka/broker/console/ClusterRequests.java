@@ -1,15 +1,11 @@
 package io.gokafka.broker.console;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.request.CommitOffsets;
-import io.gokafka.api.request.DeleteGroup;
-import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Destination;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.Fetch;
-import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
-import io.gokafka.api.request.ListOffsets;
-import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.FindTransactionCoordinator;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
@@ -24,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * The whole cluster as one broker: a request goes to the leader of its partition, or to the coordinator of its group. Other brokers take
- * it as this broker's own, so rights must be checked before. {@link #submit} blocks until the answer is there.
+ * The whole cluster as one broker: a request goes to its {@linkplain Request#destination() destination}. Other brokers take the
+ * request as this broker's own, so rights must be checked before. {@link #submit} blocks until the answer is there.
  */
 public record ClusterRequests(BrokerId self, Requests local, ClusterDirectory cluster, Peers peers)
         implements Requests {
@@ -67,31 +63,24 @@ public record ClusterRequests(BrokerId self, Requests local, ClusterDirectory cl
     }
 
     private BrokerId target(Request<?> request, RequestContext context) {
-        return switch (request) {
-            case Produce r -> leader(r.topic(), r.partition());
-            case ListOffsets r -> leader(r.topic(), r.partition());
-            case Fetch r
-            when r.partitions().size() == 1 ->
-                leader(
-                        r.partitions().getFirst().topic(),
-                        r.partitions().getFirst().partition());
-            case DescribeGroup r -> coordinator(r.group(), context);
-            case FetchOffsets r -> coordinator(r.group(), context);
-            case CommitOffsets r -> coordinator(r.group(), context);
-            case DeleteGroup r -> coordinator(r.group(), context);
-            default -> self;
+        return switch (request.destination()) {
+            case Destination.AnyBroker(), Destination.ChosenBroker() -> self;
+            case Destination.NamedBroker(BrokerId id) -> id;
+            case Destination.PartitionLeader(TopicPartition partition) -> leader(partition);
+            case Destination.GroupCoordinator(String group) ->
+                await(local.submit(new FindCoordinator(group), context))
+                        .coordinator()
+                        .id();
+            case Destination.TransactionCoordinator(String id) ->
+                await(local.submit(new FindTransactionCoordinator(id), context))
+                        .coordinator()
+                        .id();
         };
     }
 
     /** Without a leader, this broker is asked, and says why. */
-    private BrokerId leader(String topic, int partition) {
-        return cluster.leader(topic, partition).orElse(self);
-    }
-
-    private BrokerId coordinator(String group, RequestContext context) {
-        return await(local.submit(new FindCoordinator(group), context))
-                .coordinator()
-                .id();
+    private BrokerId leader(TopicPartition partition) {
+        return cluster.leader(partition.topic(), partition.partition()).orElse(self);
     }
 
     /** The answer; throws the {@link RequestException} that it has failed with. */

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Destination;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
@@ -19,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Makes requests of the right broker, again and again until one succeeds or the time is up.
+ * Sends a request to the broker that answers it, and retries until an attempt succeeds or the time is up.
  *
  * <p><b>Failures.</b> Each method throws {@link RequestException}, or
  * {@link io.gokafka.client.OperationTimeoutException}. <b>Threading.</b> Safe for use by several threads.
@@ -40,47 +41,29 @@ public final class Caller {
         this.transactions = Coordinators.ofTransactions(cluster, config.requestTimeout());
     }
 
-    /** Asks any broker. */
-    public <R extends Response> R anyBroker(Request<R> request) {
-        return anyBroker(request, _ -> Optional.empty());
+    /** Sends a request to its {@linkplain Request#destination() destination}. */
+    public <R extends Response> R ask(Request<R> request) {
+        return ask(request, _ -> Optional.empty());
     }
 
     /**
-     * Asks any broker.
+     * Sends a request to its destination.
      *
      * @param done the answer that a failure amounts to after an earlier attempt that may have been carried out
      */
-    public <R extends Response> R anyBroker(Request<R> request, Function<Failure, Optional<R>> done) {
-        return retry(request, new Route.Any(cluster), operation(), done);
+    public <R extends Response> R ask(Request<R> request, Function<Failure, Optional<R>> done) {
+        Route route = route(request);
+        return retry(request, route, operation(), done);
     }
 
-    /** Asks any broker, within a deadline. */
-    public <R extends Response> R anyBroker(Request<R> request, Deadline deadline) {
-        return retry(request, new Route.Any(cluster), deadline, _ -> Optional.empty());
+    /** Sends a request to its destination, within a deadline. */
+    public <R extends Response> R ask(Request<R> request, Deadline deadline) {
+        return retry(request, route(request), deadline, _ -> Optional.empty());
     }
 
-    /** Asks the leader of a partition. */
-    public <R extends Response> R leaderOf(TopicPartition partition, Request<R> request) {
-        Optional<TopicView> view = cluster.known(partition.topic());
-        if (view.filter(v -> partition.partition() < v.partitions()).isEmpty()) {
-            topic(partition.topic(), false);
-        }
-        return retry(request, new Route.ToLeader(cluster, partition), operation(), _ -> Optional.empty());
-    }
-
-    /** Asks the coordinator of a group. */
-    public <R extends Response> R coordinatorOf(String group, Request<R> request) {
-        return coordinatorOf(group, request, operation());
-    }
-
-    /** Asks the coordinator of a group, within a deadline. */
-    public <R extends Response> R coordinatorOf(String group, Request<R> request, Deadline deadline) {
-        return retry(request, new Route.ToCoordinator(coordinators, group), deadline, _ -> Optional.empty());
-    }
-
-    /** Asks the coordinator of a group once. */
-    public <R extends Response> R coordinatorOnce(String group, Request<R> request, Duration timeout) {
-        Route route = new Route.ToCoordinator(coordinators, group);
+    /** Sends a request to its destination once. */
+    public <R extends Response> R askOnce(Request<R> request, Duration timeout) {
+        Route route = route(request);
         try {
             return cluster.connections().call(route.next(), request, timeout);
         } catch (RequestException e) {
@@ -89,20 +72,9 @@ public final class Caller {
         }
     }
 
-    /** Asks the coordinator of a transactional producer, within a deadline. */
-    public <R extends Response> R transactionCoordinatorOf(String id, Request<R> request, Deadline deadline) {
-        return retry(request, new Route.ToCoordinator(transactions, id), deadline, _ -> Optional.empty());
-    }
-
     /** Asks a certain broker, once. */
     public <R extends Response> R broker(BrokerId id, Request<R> request) {
-        Metadata.Result known = metadata(new Metadata(List.of(), false, false));
-        BrokerInfo broker = known.broker(id)
-                .orElseThrow(() -> new RequestException(
-                        ErrorCode.UNKNOWN_BROKER,
-                        "there is no broker '" + id + "': there are "
-                                + known.brokers().stream().map(BrokerInfo::id).toList()));
-        return cluster.connections().call(address(broker), request, config.requestTimeout());
+        return cluster.connections().call(address(id), request, config.requestTimeout());
     }
 
     /** Asks all brokers that are alive, side by side. */
@@ -167,6 +139,28 @@ public final class Caller {
         return Deadline.in(config.operationTimeout());
     }
 
+    private Route route(Request<?> request) {
+        return switch (request.destination()) {
+            case Destination.AnyBroker() -> new Route.Any(cluster);
+            case Destination.NamedBroker(BrokerId id) -> new Route.ToBroker(() -> address(id));
+            case Destination.PartitionLeader(TopicPartition partition) -> toLeader(partition);
+            case Destination.GroupCoordinator(String group) -> new Route.ToCoordinator(coordinators, group);
+            case Destination.TransactionCoordinator(String id) -> new Route.ToCoordinator(transactions, id);
+            case Destination.ChosenBroker() ->
+                throw new IllegalArgumentException(
+                        "each broker answers " + request.getClass().getSimpleName()
+                                + " for itself: use broker, everyBroker or whoeverAnswers");
+        };
+    }
+
+    private Route toLeader(TopicPartition partition) {
+        Optional<TopicView> view = cluster.known(partition.topic());
+        if (view.filter(v -> partition.partition() < v.partitions()).isEmpty()) {
+            topic(partition.topic(), false);
+        }
+        return new Route.ToLeader(cluster, partition);
+    }
+
     private <T> T repeat(String what, Deadline deadline, Supplier<T> operation) {
         Attempts attempts = new Attempts(what, deadline, backoff);
         while (true) {
@@ -201,6 +195,15 @@ public final class Caller {
                 attempts.pause(route.choices());
             }
         }
+    }
+
+    private HostPort address(BrokerId id) {
+        Metadata.Result known = metadata(new Metadata(List.of(), false, false));
+        return address(known.broker(id)
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNKNOWN_BROKER,
+                        "there is no broker '" + id + "': there are "
+                                + known.brokers().stream().map(BrokerInfo::id).toList())));
     }
 
     private HostPort address(BrokerInfo broker) {

@@ -7,6 +7,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Which broker an attempt goes to, for one operation and one thread. */
@@ -61,6 +62,19 @@ sealed interface Route {
         @Override
         public boolean hasAnother() {
             return !left.isEmpty();
+        }
+    }
+
+    /** One certain broker, whose address is looked up for each attempt. */
+    record ToBroker(Supplier<HostPort> address) implements Route {
+        @Override
+        public HostPort next() {
+            return address.get();
+        }
+
+        @Override
+        public void failed(Failure failure) {
+            // No other broker can answer.
         }
     }
 

@@ -118,7 +118,7 @@ final class Committer {
 
     /** What the coordinator leaves out is sent once more by itself: it may have yet to hear of a new topic, and is asked until it is sure. */
     private void store(CommitOffsets commit, Deadline deadline) {
-        CommitOffsets.Result stored = caller.coordinatorOf(group, commit, deadline);
+        CommitOffsets.Result stored = caller.ask(commit, deadline);
         if (!stored.failures().isEmpty()) {
             Map<TopicPartition, CommittedOffset> rest = new HashMap<>(commit.offsets());
             rest.keySet().retainAll(stored.failures().keySet());

@@ -51,7 +51,7 @@ final class GroupSession {
         this.commits = commits;
         String memberId = UUID.randomUUID().toString();
         this.membership = new GroupMembership(group, memberId, config.rebalanceTimeout(), reader::nudge);
-        this.heartbeats = new Heartbeats(group, membership, caller, backoff, client.requestTimeout());
+        this.heartbeats = new Heartbeats(membership, caller, backoff, client.requestTimeout());
         commits.commitAs(membership);
     }
 
@@ -132,7 +132,7 @@ final class GroupSession {
     private void send(GroupHeartbeat goodbye) {
         try {
             Duration atMost = patience.compareTo(MAX_LEAVE) < 0 ? patience : MAX_LEAVE;
-            caller.coordinatorOf(group, goodbye, Deadline.in(atMost));
+            caller.ask(goodbye, Deadline.in(atMost));
         } catch (RequestException | OperationTimeoutException e) {
             return; // the group will miss this member soon
         }

@@ -13,15 +13,13 @@ final class Heartbeats implements Runnable {
     /** Less than a coordinator waits for a member: a heartbeat to a dead one leaves time for another to the next. */
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(3);
 
-    private final String group;
     private final GroupMembership membership;
     private final Caller caller;
     private final Backoff backoff;
     private final Duration timeout;
     private long interval;
 
-    Heartbeats(String group, GroupMembership membership, Caller caller, Backoff backoff, Duration requestTimeout) {
-        this.group = group;
+    Heartbeats(GroupMembership membership, Caller caller, Backoff backoff, Duration requestTimeout) {
         this.membership = membership;
         this.caller = caller;
         this.backoff = backoff;
@@ -48,7 +46,7 @@ final class Heartbeats implements Runnable {
 
     private boolean send(GroupMembership.Beat beat) {
         try {
-            GroupHeartbeat.Result result = caller.coordinatorOnce(group, beat.request(), timeout);
+            GroupHeartbeat.Result result = caller.askOnce(beat.request(), timeout);
             interval = Deadline.nanosOf(result.heartbeatInterval());
             membership.answered(beat, result);
             return true;

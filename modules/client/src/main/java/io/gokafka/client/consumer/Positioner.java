@@ -70,8 +70,7 @@ final class Positioner {
                 lookups.stream().map(Lookup::partition).toList();
         FetchOffsets.Result known;
         try {
-            known = caller.coordinatorOf(
-                    group, new FetchOffsets(group, Optional.of(partitions), Optional.empty(), true));
+            known = caller.ask(new FetchOffsets(group, Optional.of(partitions), Optional.empty(), true));
             if (!known.unstable().isEmpty()) {
                 Blocking.pause(UNSTABLE_PAUSE_NANOS, "a transaction that is open");
             }
@@ -146,6 +145,6 @@ final class Positioner {
     private long offset(TopicPartition partition, ListOffsets.Query query) {
         ListOffsets request =
                 new ListOffsets(partition.topic(), partition.partition(), query, Fetch.ANY_TERM, config.isolation());
-        return caller.leaderOf(partition, request).offset();
+        return caller.ask(request).offset();
     }
 }

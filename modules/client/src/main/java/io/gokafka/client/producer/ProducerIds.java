@@ -47,7 +47,7 @@ final class ProducerIds {
     /** One that was never given before. */
     InitProducer.Result fresh() {
         try {
-            return caller.anyBroker(new InitProducer(), Deadline.in(timeout));
+            return caller.ask(new InitProducer(), Deadline.in(timeout));
         } catch (OperationTimeoutException e) {
             throw new RequestException(ErrorCode.UNAVAILABLE, "no producer id was given: " + e.getMessage());
         }

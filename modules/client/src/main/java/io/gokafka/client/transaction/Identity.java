@@ -55,7 +55,7 @@ final class Identity {
     /** Ends the last transaction; throws as {@link Caller} does. */
     void end(boolean commits, Deadline deadline) {
         EndTransaction request = new EndTransaction(config.transactionalId(), last.orElseThrow(), commits, true);
-        EndTransaction.Result ended = caller.transactionCoordinatorOf(config.transactionalId(), request, deadline);
+        EndTransaction.Result ended = caller.ask(request, deadline);
         next = CompletableFuture.completedFuture(ended.producer());
     }
 
@@ -80,8 +80,7 @@ final class Identity {
                 Optional.of(new InitProducer.Transactional(config.transactionalId(), config.timeout(), last)));
         return CompletableFuture.supplyAsync(
                 () -> {
-                    InitProducer.Result given =
-                            caller.transactionCoordinatorOf(config.transactionalId(), request, caller.operation());
+                    InitProducer.Result given = caller.ask(request);
                     return new ProducerIdentity(given.producerId(), given.producerEpoch());
                 },
                 Thread::startVirtualThread);

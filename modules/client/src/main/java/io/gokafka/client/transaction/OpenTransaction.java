@@ -84,11 +84,9 @@ final class OpenTransaction implements Transaction {
         offsets.forEach((partition, offset) -> committed.put(partition, CommittedOffset.of(offset)));
         CommitOffsets request = new CommitOffsets(group, Optional.empty(), committed, Optional.of(self));
         try {
-            caller.coordinatorOf(group, request).failures().values().stream()
-                    .findFirst()
-                    .ifPresent(refused -> {
-                        throw refused.toException();
-                    });
+            caller.ask(request).failures().values().stream().findFirst().ifPresent(refused -> {
+                throw refused.toException();
+            });
         } catch (RequestException | OperationTimeoutException e) {
             failure.compareAndSet(null, e);
             throw e;

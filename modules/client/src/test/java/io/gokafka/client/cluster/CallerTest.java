@@ -1,0 +1,85 @@
+package io.gokafka.client.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.DescribeBroker;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.client.ClientConfig;
+import io.gokafka.client.fake.FakeCluster;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The destinations that no public method of the client reaches. */
+final class CallerTest {
+    private static final List<BrokerInfo> BROKERS = IntStream.of(1, 2, 3)
+            .mapToObj(n ->
+                    new BrokerInfo(new BrokerId("node" + n), n, Map.of("test", new HostPort("node" + n, 1)), true))
+            .toList();
+
+    private final List<String> askedForSettings = new CopyOnWriteArrayList<>();
+
+    @Test
+    void aRequestThatNamesABrokerGoesToThatBroker() {
+        try (Connections connections = new Connections(new Transport(), "")) {
+            Caller caller = caller(connections);
+            for (String id : List.of("node3", "node2")) {
+                caller.ask(new DescribeConfig(new DescribeConfig.Resource.Broker(new BrokerId(id))));
+            }
+            assertEquals(List.of("node3", "node2"), askedForSettings);
+        }
+    }
+
+    @Test
+    void aRequestThatEachBrokerAnswersForItselfNeedsAChoice() {
+        try (Connections connections = new Connections(new Transport(), "")) {
+            assertThrows(
+                    IllegalArgumentException.class, () -> caller(connections).ask(new DescribeBroker()));
+        }
+    }
+
+    private static Caller caller(Connections connections) {
+        ClientConfig config = FakeCluster.config();
+        Backoff backoff = new Backoff(config.minBackoff(), config.maxBackoff(), new SplittableRandom(1));
+        return new Caller(new Cluster(connections, config, "test", backoff), config, backoff);
+    }
+
+    private final class Transport implements ClientTransport {
+        @Override
+        public Requests broker(HostPort address) {
+            return new Requests() {
+                @Override
+                @SuppressWarnings("unchecked") // the answer to a request is its result
+                public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+                    return CompletableFuture.completedFuture((R) answer(address, request));
+                }
+            };
+        }
+
+        private Response answer(HostPort address, Request<?> request) {
+            if (request instanceof Metadata) {
+                return new Metadata.Result("cluster", BROKERS, Optional.empty(), List.of(), List.of(), Map.of());
+            }
+            askedForSettings.add(address.host());
+            return new DescribeConfig.Result(List.of());
+        }
+
+        @Override
+        public void close() {}
+    }
+}
