@@ -10,6 +10,7 @@ import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.group.classic.ClassicDescription;
 import io.gokafka.broker.group.classic.ClassicGeneration;
 import io.gokafka.broker.group.classic.ClassicLimits;
@@ -62,7 +63,7 @@ final class ClassicCoordinator {
     /** Groups whose tick is under way: a slow log does not make ticks pile up. */
     private final Set<String> ticking = ConcurrentHashMap.newKeySet();
 
-    ClassicCoordinator(StateOperations<GroupsState> operations, GroupSettings settings, GroupClock clock) {
+    ClassicCoordinator(StateOperations<GroupsState> operations, GroupSettings settings, CoordinatorClock clock) {
         this(operations, settings, clock, () -> UUID.randomUUID().toString());
     }
 
@@ -70,7 +71,7 @@ final class ClassicCoordinator {
     ClassicCoordinator(
             StateOperations<GroupsState> operations,
             GroupSettings settings,
-            GroupClock clock,
+            CoordinatorClock clock,
             Supplier<String> uniqueness) {
         this.operations = operations;
         this.maxGroups = settings.bounds().groups();

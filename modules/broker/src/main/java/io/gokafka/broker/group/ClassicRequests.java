@@ -7,6 +7,7 @@ import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.group.classic.ClassicRules;
 import io.gokafka.broker.group.config.GroupSettings;
 import io.gokafka.broker.group.state.Group;
@@ -33,7 +34,7 @@ final class ClassicRequests {
     private final ClassicMembers members;
     private final Leaving leaving;
     private final Sessions sessions;
-    private final GroupClock clock;
+    private final CoordinatorClock clock;
     private final Supplier<String> uniqueness;
 
     /**
@@ -46,7 +47,7 @@ final class ClassicRequests {
             ClassicMembers members,
             Leaving leaving,
             Sessions sessions,
-            GroupClock clock,
+            CoordinatorClock clock,
             Supplier<String> uniqueness) {
         this.decider = decider;
         this.classic = decider.classic();

@@ -9,7 +9,6 @@ import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.JoinGroup;
@@ -18,6 +17,9 @@ import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.broker.coordinator.Coordinator;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorErrors;
 import io.gokafka.broker.group.config.GroupSettings;
 import io.gokafka.broker.group.consumer.MembershipDecisions;
 import io.gokafka.broker.group.consumer.Pace;
@@ -25,7 +27,6 @@ import io.gokafka.broker.group.state.Group;
 import io.gokafka.broker.group.state.GroupsState;
 import io.gokafka.broker.group.state.Outcome;
 import io.gokafka.broker.group.state.PartitionSets;
-import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.group.topics.TopicView;
 import io.gokafka.broker.group.topics.Topics;
 import io.gokafka.broker.state.StateOperations;
@@ -36,16 +37,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Coordinates the groups of one partition of {@code __consumer_offsets}: the driver around the decisions of this
  * package. It exists on every replica of the partition, and works on the leader.
- *
- * <p>Lifecycle: {@link #onLeadership} whenever leadership comes or goes; {@link #tick} about ten times a second, on
- * any replica, but not before requests can reach it: members that cannot be heard would be missed.
  *
  * <p>Threading: safe for use by several threads; nothing blocks. Decisions of one group follow one another, those of
  * different groups do not wait for each other.
@@ -55,9 +52,12 @@ import java.util.function.Supplier;
  * INDETERMINATE} as well (leadership was lost in between; every request here may be made again), and with {@code
  * INVALID_GROUP} or {@code INVALID_REQUEST} when the request says something that is not allowed.
  */
-public final class GroupCoordinator {
+public final class GroupCoordinator implements Coordinator.Transactional {
+    private static final CoordinatorErrors ERRORS = new CoordinatorErrors("this broker does not coordinate the group");
+
+    private final TopicPartition partition;
     private final StateOperations<GroupsState> operations;
-    private final GroupClock clock;
+    private final CoordinatorClock clock;
     private final Decider decider;
     private final ClassicCoordinator classic;
     private final MembershipDecisions membership;
@@ -75,7 +75,7 @@ public final class GroupCoordinator {
             StateOperations<GroupsState> operations,
             TopicView topics,
             GroupSettings settings,
-            GroupClock clock,
+            CoordinatorClock clock,
             Transactions transactions) {
         this(
                 operations,
@@ -91,9 +91,10 @@ public final class GroupCoordinator {
             StateOperations<GroupsState> operations,
             TopicView view,
             GroupSettings settings,
-            GroupClock clock,
+            CoordinatorClock clock,
             Transactions transactions,
             Supplier<String> uniqueness) {
+        this.partition = transactions.partition();
         this.operations = operations;
         this.clock = clock;
         Topics topics = new Topics(view);
@@ -115,6 +116,11 @@ public final class GroupCoordinator {
                 decider, membership, migration, new OffsetUpkeep(topics, settings, checks), sessions, clock);
     }
 
+    /** The partition of {@code __consumer_offsets} that holds these groups. */
+    public TopicPartition partition() {
+        return partition;
+    }
+
     /**
      * Joins a group, stays in it, leaves it. Fails with {@code UNKNOWN_MEMBER} or {@code FENCED_MEMBER_EPOCH} when the
      * member has to join again, having stopped reading all its partitions.
@@ -124,7 +130,7 @@ public final class GroupCoordinator {
      * says so, with {@code owned}, at once; one request is under way at a time.
      */
     public CompletableFuture<GroupHeartbeat.Result> heartbeat(GroupHeartbeat request, RequestContext caller) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             Limits.check(request);
             String group = request.group();
             String member = request.memberId();
@@ -154,7 +160,7 @@ public final class GroupCoordinator {
 
     /** Joins a classic group; {@link ClassicCoordinator#join} says how it fails. */
     public CompletableFuture<JoinGroup.Result> join(JoinGroup request, RequestContext caller) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             Limits.checkGroup(request.group());
             Reasons.joins(request, caller);
             return classicRequests.join(request, caller);
@@ -163,7 +169,7 @@ public final class GroupCoordinator {
 
     /** Asks for the assignment of a member of a classic group; {@link ClassicCoordinator#sync} says how it fails. */
     public CompletableFuture<SyncGroup.Result> sync(SyncGroup request) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             Limits.checkGroup(request.group());
             return classicRequests.sync(request);
         });
@@ -171,7 +177,7 @@ public final class GroupCoordinator {
 
     /** A sign of life in a classic group; {@link ClassicCoordinator#heartbeat} says how it fails. */
     public CompletableFuture<ClassicHeartbeat.Result> classicHeartbeat(ClassicHeartbeat request) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             Limits.checkGroup(request.group());
             return classicRequests.heartbeat(request);
         });
@@ -179,7 +185,7 @@ public final class GroupCoordinator {
 
     /** Takes members out of a group; what comes of each is in the answer. The reasons are logged. */
     public CompletableFuture<LeaveGroup.Result> leave(LeaveGroup request, RequestContext caller) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             Limits.checkGroup(request.group());
             return classicRequests.leave(request).thenApply(result -> {
                 Reasons.left(request, result, caller);
@@ -197,7 +203,7 @@ public final class GroupCoordinator {
      * group has members.
      */
     public CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             Limits.check(request);
             return request.transaction()
                     .map(transaction -> transactional.commit(request, transaction))
@@ -211,6 +217,7 @@ public final class GroupCoordinator {
      *
      * @return completes when {@link #fetch} tells of it. Fails with {@code NOT_LEADER} or {@code INDETERMINATE}: it is to be tried again then
      */
+    @Override
     public CompletableFuture<Void> endTransaction(TransactionMarker marker) {
         return transactional.end(marker);
     }
@@ -227,7 +234,7 @@ public final class GroupCoordinator {
 
     /** Forgets offsets. Fails with {@code UNKNOWN_GROUP}, or {@code GROUP_NOT_EMPTY} when it is not known what is read. */
     public CompletableFuture<DeleteOffsets.Result> deleteOffsets(DeleteOffsets request) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             Limits.check(request);
             return decider.decide(request.group(), group -> removal.delete(group, request));
         });
@@ -242,9 +249,9 @@ public final class GroupCoordinator {
     public CompletableFuture<ListGroups.Result> list() {
         if (!operations.isLeaderReady()) {
             return CompletableFuture.failedFuture(
-                    translated(new RequestException(ErrorCode.NOT_LEADER, "this replica does not lead")));
+                    new RequestException(ErrorCode.NOT_COORDINATOR, ERRORS.notCoordinator()));
         }
-        return checked(() -> operations.readConfirmed(descriptions::list));
+        return ERRORS.translate(() -> operations.readConfirmed(descriptions::list));
     }
 
     /** All groups with their committed offsets, for figures of lag: leadership is not confirmed. None while this replica does not lead. */
@@ -260,7 +267,7 @@ public final class GroupCoordinator {
         Map<TopicPartition, Long> committed = new HashMap<>();
         offsets.fetch(state.group(brief.name()), new FetchOffsets(brief.name(), Optional.empty()))
                 .offsets()
-                .forEach((partition, offset) -> committed.put(partition, offset.offset()));
+                .forEach((read, offset) -> committed.put(read, offset.offset()));
         return new DescribeUsage.Group(brief.name(), brief.state(), brief.members(), committed);
     }
 
@@ -270,7 +277,7 @@ public final class GroupCoordinator {
      * the request may be made again.
      */
     public CompletableFuture<DeleteGroup.Result> delete(DeleteGroup request) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             Limits.checkSimpleGroup(request.group());
             return deleteAll(request.group());
         });
@@ -284,6 +291,7 @@ public final class GroupCoordinator {
      * @return completes, never with a failure, when it is done: what failed is logged if it matters, and tried again
      *     with the next tick
      */
+    @Override
     public CompletableFuture<Void> tick() {
         return CompletableFuture.allOf(maintenance.run(), classic.tick());
     }
@@ -292,6 +300,7 @@ public final class GroupCoordinator {
      * Leadership of the partition came or went: what was known of sessions is void. A new leader gives each member a
      * fresh one.
      */
+    @Override
     public void onLeadership(boolean leading) {
         sessions.clear();
         maintenance.reset();
@@ -307,41 +316,9 @@ public final class GroupCoordinator {
 
     /** What one reader was told, no later one misses: a leader that is one no more must not answer. */
     private <T> CompletableFuture<T> query(String name, Function<Group, T> query) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             Limits.checkSimpleGroup(name);
             return operations.readConfirmed(state -> query.apply(state.group(name)));
         });
-    }
-
-    /** A request that is not allowed fails its future as well, so that callers have one way to learn of errors. */
-    private static <T> CompletableFuture<T> checked(Supplier<CompletableFuture<T>> operation) {
-        try {
-            return operation.get().exceptionallyCompose(e -> CompletableFuture.failedFuture(translated(e)));
-        } catch (RequestException e) {
-            return CompletableFuture.failedFuture(readable(e));
-        }
-    }
-
-    /** Messages quote names, which may be long and have any characters. */
-    private static RequestException readable(RequestException refused) {
-        Failure failure = refused.failure();
-        String message = Printable.message(failure.message());
-        return message.equals(failure.message())
-                ? refused
-                : new RequestException(new Failure(failure.code(), message, failure.leader()));
-    }
-
-    /** Clients know coordinators, not leaders of the partitions below. */
-    private static Throwable translated(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException wrapped && wrapped.getCause() != null
-                ? wrapped.getCause()
-                : failure;
-        if (cause instanceof RequestException refused && refused.code() == ErrorCode.NOT_LEADER) {
-            return new RequestException(new Failure(
-                    ErrorCode.NOT_COORDINATOR,
-                    "this broker does not coordinate the group",
-                    refused.failure().leader()));
-        }
-        return cause instanceof RequestException refused ? readable(refused) : cause;
     }
 }

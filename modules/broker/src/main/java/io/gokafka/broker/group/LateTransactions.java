@@ -2,6 +2,7 @@ package io.gokafka.broker.group;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.group.state.Group;
 import io.gokafka.broker.group.state.GroupsState;
 import io.gokafka.broker.group.state.PendingOffset;
@@ -28,10 +29,10 @@ final class LateTransactions {
 
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    private final GroupClock clock;
+    private final CoordinatorClock clock;
     private long due;
 
-    LateTransactions(GroupClock clock) {
+    LateTransactions(CoordinatorClock clock) {
         this.clock = clock;
         this.due = clock.deadline(Duration.ZERO);
     }

@@ -1,5 +1,6 @@
 package io.gokafka.broker.group;
 
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.group.consumer.MembershipDecisions;
 import io.gokafka.broker.group.state.Group;
 import io.gokafka.broker.group.state.GroupsState;
@@ -40,7 +41,7 @@ final class Maintenance {
     private final Migration migration;
     private final OffsetUpkeep upkeep;
     private final Sessions sessions;
-    private final GroupClock clock;
+    private final CoordinatorClock clock;
     private final Troubles troubles = new Troubles();
     private final LateTransactions late;
     private final AtomicBoolean running = new AtomicBoolean();
@@ -57,7 +58,7 @@ final class Maintenance {
             Migration migration,
             OffsetUpkeep upkeep,
             Sessions sessions,
-            GroupClock clock) {
+            CoordinatorClock clock) {
         this.decider = decider;
         this.operations = decider.operations();
         this.migration = migration;

@@ -1,6 +1,7 @@
 package io.gokafka.broker.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.group.state.ClassicTraits;
 import io.gokafka.broker.group.state.Member;
 import java.time.Duration;
@@ -21,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sessions {
     private final Map<Key, Session> sessions = new ConcurrentHashMap<>();
-    private final GroupClock clock;
+    private final CoordinatorClock clock;
     private final Function<String, Duration> usualTimeout;
 
     /** Made once for a partition; the timeout is that of a group's members that do not bring their own. */
-    Sessions(GroupClock clock, Function<String, Duration> usualTimeout) {
+    Sessions(CoordinatorClock clock, Function<String, Duration> usualTimeout) {
         this.clock = clock;
         this.usualTimeout = usualTimeout;
     }

@@ -4,6 +4,7 @@ import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.group.Permissions.Permission;
 import io.gokafka.broker.group.state.Group;
 import io.gokafka.broker.group.state.GroupsState;
@@ -31,10 +32,10 @@ final class TransactionalCommits {
     private final StateOperations<GroupsState> operations;
     private final OffsetDecisions offsets;
     private final Transactions transactions;
-    private final GroupClock clock;
+    private final CoordinatorClock clock;
     private final Permissions permissions = new Permissions();
 
-    TransactionalCommits(Decider decider, OffsetDecisions offsets, Transactions transactions, GroupClock clock) {
+    TransactionalCommits(Decider decider, OffsetDecisions offsets, Transactions transactions, CoordinatorClock clock) {
         this.decider = decider;
         this.operations = decider.operations();
         this.offsets = offsets;

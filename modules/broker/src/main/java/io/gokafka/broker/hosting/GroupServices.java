@@ -1,7 +1,13 @@
 package io.gokafka.broker.hosting;
 
-import io.gokafka.broker.group.GroupClock;
+import io.gokafka.api.TopicNames;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.coordinator.CoordinatorType;
+import io.gokafka.broker.group.GroupCoordinator;
+import io.gokafka.broker.group.Transactions;
 import io.gokafka.broker.group.config.GroupSettings;
+import io.gokafka.broker.group.state.GroupsState;
 import io.gokafka.broker.group.topics.TopicView;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.transaction.TransactionCheck;
@@ -19,11 +25,23 @@ import java.util.function.Supplier;
 public record GroupServices(
         GroupSettings settings,
         TopicView topics,
-        GroupClock clock,
+        CoordinatorClock clock,
         Supplier<FeatureLevel> level,
         TransactionCheck transactions) {
-    /** Without transactions. */
-    public GroupServices(GroupSettings settings, TopicView topics, GroupClock clock, Supplier<FeatureLevel> level) {
-        this(settings, topics, clock, level, TransactionCheck.NONE);
+    /** The group coordinator, for a {@link CoordinatorRuntime}. */
+    public CoordinatorType<GroupsState, GroupCoordinator> coordinatorType() {
+        return new CoordinatorType<>(
+                "groups",
+                "group",
+                TopicNames.CONSUMER_OFFSETS,
+                GroupCoordinator.class,
+                clock.wall(),
+                () -> new GroupsState(level),
+                context -> new GroupCoordinator(
+                        context.operations(),
+                        topics,
+                        settings,
+                        clock,
+                        new Transactions(context.partition(), transactions, level)));
     }
 }

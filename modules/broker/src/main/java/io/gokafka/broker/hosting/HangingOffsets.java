@@ -2,6 +2,8 @@ package io.gokafka.broker.hosting;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.group.GroupCoordinator;
 import io.gokafka.broker.group.WaitingOffsets;
 import io.gokafka.broker.group.WaitingOffsets.Transaction;
 import java.lang.System.Logger.Level;
@@ -60,13 +62,13 @@ public final class HangingOffsets {
                 throws InterruptedException;
     }
 
-    private record Found(GroupPartition partition, WaitingOffsets waiting) {
+    private record Found(GroupCoordinator coordinator, WaitingOffsets waiting) {
         Transaction transaction() {
             return waiting.transaction();
         }
     }
 
-    private final HostedPartitions hosted;
+    private final CoordinatorRuntime<GroupCoordinator> groups;
     private final Coordinators coordinators;
     private final LongSupplier nanos;
 
@@ -78,8 +80,8 @@ public final class HangingOffsets {
      *
      * @param nanos a steady clock
      */
-    public HangingOffsets(HostedPartitions hosted, Coordinators coordinators, LongSupplier nanos) {
-        this.hosted = hosted;
+    public HangingOffsets(CoordinatorRuntime<GroupCoordinator> groups, Coordinators coordinators, LongSupplier nanos) {
+        this.groups = groups;
         this.coordinators = coordinators;
         this.nanos = nanos;
     }
@@ -92,7 +94,7 @@ public final class HangingOffsets {
         }
         Map<Transaction, Set<TopicPartition>> asked = new HashMap<>();
         late.forEach(found ->
-                asked.computeIfAbsent(found.transaction(), _ -> new HashSet<>()).add(found.partition.name()));
+                asked.computeIfAbsent(found.transaction(), _ -> new HashSet<>()).add(found.coordinator.partition()));
         long next = nanos.getAsLong() + NEXT_QUESTION.toNanos();
         asked.keySet().forEach(transaction -> due.put(transaction, next));
         Map<Transaction, Fate> fates = coordinators.fates(asked).orElse(Map.of());
@@ -106,17 +108,15 @@ public final class HangingOffsets {
 
     private List<Found> find() throws InterruptedException {
         List<Found> all = new ArrayList<>();
-        for (GroupPartition partition : hosted.ofGroups()) {
-            if (partition.replica().isLeader()) {
-                waitingIn(partition).forEach(waiting -> all.add(new Found(partition, waiting)));
-            }
+        for (GroupCoordinator coordinator : groups.leading()) {
+            waitingIn(coordinator).forEach(waiting -> all.add(new Found(coordinator, waiting)));
         }
         return all;
     }
 
-    private static List<WaitingOffsets> waitingIn(GroupPartition partition) throws InterruptedException {
+    private static List<WaitingOffsets> waitingIn(GroupCoordinator coordinator) throws InterruptedException {
         try {
-            return partition.coordinator().waitingOffsets().get();
+            return coordinator.waitingOffsets().get();
         } catch (ExecutionException e) {
             return List.of(); // the replica is closed or overloaded; nothing is done with it in this look
         }
@@ -134,17 +134,21 @@ public final class HangingOffsets {
     /** The marker has the transaction's number, so it cannot end a later transaction, and changes nothing after the real marker. */
     private static void end(Found found, Fate fate) throws InterruptedException {
         Transaction transaction = found.transaction();
-        if (waitingIn(found.partition).stream()
+        if (waitingIn(found.coordinator).stream()
                 .noneMatch(now -> now.transaction().equals(transaction))) {
             return; // the real marker came while the coordinators were asked
         }
         TransactionMarker marker = new TransactionMarker(
                 transaction.producerId(), transaction.producerEpoch(), fate == Fate.COMMITTED, 0, transaction.number());
         try {
-            found.partition.endTransaction(marker).get();
+            found.coordinator.endTransaction(marker).get();
             report(found, fate);
         } catch (ExecutionException e) {
-            LOG.log(Level.DEBUG, "{0}: hanging offsets are not ended yet: {1}", found.partition.name(), e.getCause());
+            LOG.log(
+                    Level.DEBUG,
+                    "{0}: hanging offsets are not ended yet: {1}",
+                    found.coordinator.partition(),
+                    e.getCause());
         }
     }
 
@@ -157,7 +161,7 @@ public final class HangingOffsets {
             LOG.log(
                     Level.INFO,
                     "{0}: offsets of producer {1} had missed the end of their transaction, and are {2} now",
-                    found.partition.name(),
+                    found.coordinator.partition(),
                     Long.toString(found.transaction().producerId()),
                     fate == Fate.COMMITTED ? "committed" : "aborted");
         }

@@ -22,8 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class HostedPartitions {
     private final Map<PartitionKey, HostedPartition> byKey = new ConcurrentHashMap<>();
     private final Map<TopicPartition, HostedPartition> byName = new ConcurrentHashMap<>();
-    private final Map<PartitionKey, GroupPartition> ofGroups = new ConcurrentHashMap<>();
-    private final Map<PartitionKey, TransactionPartition> ofTransactions = new ConcurrentHashMap<>();
+    private final Map<PartitionKey, HostedPartition> internal = new ConcurrentHashMap<>();
     private final Map<PartitionKey, Compaction> compacted = new ConcurrentHashMap<>();
     private final Absences absences = new Absences();
     private final ReplicaReports reports = new ReplicaReports(absences);
@@ -46,14 +45,11 @@ public final class HostedPartitions {
         return byKey.keySet();
     }
 
-    /** The partitions that coordinate groups. */
-    Collection<GroupPartition> ofGroups() {
-        return ofGroups.values();
-    }
-
-    /** The partitions that coordinate transactions. */
-    Collection<TransactionPartition> ofTransactions() {
-        return ofTransactions.values();
+    /** The partitions of an internal topic. The cost does not grow with the number of other partitions. */
+    public List<HostedPartition> ofInternalTopic(String topic) {
+        return internal.values().stream()
+                .filter(partition -> partition.name().topic().equals(topic))
+                .toList();
     }
 
     /** The partition of a topic by its id. */
@@ -146,10 +142,8 @@ public final class HostedPartitions {
     void add(PartitionKey key, HostedPartition partition) {
         byKey.put(key, partition);
         byName.put(partition.name(), partition);
-        if (partition instanceof GroupPartition groups) {
-            ofGroups.put(key, groups);
-        } else if (partition instanceof TransactionPartition transactions) {
-            ofTransactions.put(key, transactions);
+        if (!(partition instanceof Partition)) {
+            internal.put(key, partition);
         }
     }
 
@@ -157,8 +151,7 @@ public final class HostedPartitions {
         HostedPartition partition = byKey.remove(key);
         if (partition != null) {
             byName.remove(partition.name(), partition);
-            ofGroups.remove(key);
-            ofTransactions.remove(key);
+            internal.remove(key);
             compacted.remove(key);
         }
     }

@@ -1,18 +1,17 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.LogId;
-import io.gokafka.api.TopicNames;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.request.ReportLeaders;
+import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.topic.TopicConfig;
-import io.gokafka.broker.transaction.TransactionServices;
-import io.gokafka.broker.transaction.TransactionsState;
+import java.util.Map;
 
 /**
  * Opens the stores of partitions and ties them to what listens to them; they do not take part in their groups yet.
@@ -20,11 +19,16 @@ import io.gokafka.broker.transaction.TransactionsState;
  * <p>Threading: safe for use by several threads.
  */
 public final class PartitionFactory {
+    /** Opens the partitions of an internal topic. */
+    public interface Opener {
+        /** Opens the store of one partition. Leaves the store closed when it throws. */
+        HostedPartition open(TopicPartition name, LogId id, Storage storage, LogConfig config);
+    }
+
     private final Storage storage;
     private final TopicConfig defaults;
     private final PartitionServices services;
-    private final GroupServices groups;
-    private final TransactionServices transactions;
+    private final Map<String, Opener> internalTopics;
     private final LeaderReports reports;
 
     /** Makes one. */
@@ -32,14 +36,12 @@ public final class PartitionFactory {
             Storage storage,
             TopicConfig defaults,
             PartitionServices services,
-            GroupServices groups,
-            TransactionServices transactions,
+            Map<String, Opener> internalTopics,
             LeaderReports reports) {
         this.storage = storage;
         this.defaults = defaults;
         this.services = services;
-        this.groups = groups;
-        this.transactions = transactions;
+        this.internalTopics = Map.copyOf(internalTopics);
         this.reports = reports;
     }
 
@@ -53,11 +55,10 @@ public final class PartitionFactory {
         TopicConfig config = configOf(topic);
         TopicPartition name = new TopicPartition(topic.name(), number);
         LogId id = ClusterImage.logId(topic, number);
-        HostedPartition partition = switch (topic.name()) {
-            case TopicNames.CONSUMER_OFFSETS -> GroupPartition.create(name, id, storage, config.log(), groups);
-            case TransactionsState.TOPIC -> TransactionPartition.create(name, id, storage, config.log(), transactions);
-            default -> Partition.create(name, id, storage, config, services);
-        };
+        Opener internal = internalTopics.get(topic.name());
+        HostedPartition partition = internal == null
+                ? Partition.create(name, id, storage, config, services)
+                : internal.open(name, id, storage, config.log());
         partition.replica().addRoleListener(role -> report(topic, number, role));
         return partition;
     }

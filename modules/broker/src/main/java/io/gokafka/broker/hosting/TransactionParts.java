@@ -1,14 +1,17 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.broker.group.GroupClock;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.peer.PartitionLeader;
 import io.gokafka.broker.peer.Peers;
+import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.transaction.MarkerSender;
 import io.gokafka.broker.transaction.TransactionCheck;
+import io.gokafka.broker.transaction.TransactionCoordinator;
 import io.gokafka.broker.transaction.TransactionServices;
 import io.gokafka.broker.transaction.TransactionSettings;
+import java.util.function.BooleanSupplier;
 
 /**
  * What a broker has for transactions, besides their partitions.
@@ -19,7 +22,7 @@ import io.gokafka.broker.transaction.TransactionSettings;
  * @param services what the coordinators here need
  */
 public record TransactionParts(
-        TransactionCoordinators coordinators,
+        CoordinatorRuntime<TransactionCoordinator> coordinators,
         MarkerDelivery markers,
         TransactionCheck check,
         TransactionServices services) {
@@ -28,21 +31,21 @@ public record TransactionParts(
             BrokerId self,
             ClusterMetadata metadata,
             HostedPartitions hosted,
-            PartitionLeader.Leaders leaders,
+            ClusterDirectory directory,
             Peers peers,
             TransactionSettings settings,
-            GroupClock clock) {
-        TransactionCoordinators coordinators = new TransactionCoordinators(metadata::image, hosted, leaders);
-        MarkerDelivery markers = new MarkerDelivery(self, hosted, metadata::image, leaders, peers);
+            CoordinatorClock clock,
+            BooleanSupplier isServing) {
+        MarkerDelivery markers = new MarkerDelivery(self, hosted, metadata::image, directory::leader, peers);
+        TransactionServices services = new TransactionServices(
+                settings,
+                new ImageTopics(metadata::latest),
+                clock,
+                () -> metadata.image().level(),
+                new MarkerSender(markers));
+        CoordinatorRuntime<TransactionCoordinator> coordinators =
+                new CoordinatorRuntime<>(services.coordinatorType(), metadata, hosted, directory, isServing);
         return new TransactionParts(
-                coordinators,
-                markers,
-                new TransactionQuestions(self, coordinators, peers),
-                new TransactionServices(
-                        settings,
-                        new ImageTopics(metadata::latest),
-                        clock,
-                        () -> metadata.image().level(),
-                        new MarkerSender(markers)));
+                coordinators, markers, new TransactionQuestions(self, coordinators, peers), services);
     }
 }

@@ -8,6 +8,8 @@ import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionRef;
+import io.gokafka.broker.coordinator.CoordinatorErrors;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.transaction.TransactionCheck;
@@ -30,11 +32,11 @@ public final class TransactionQuestions implements TransactionCheck {
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final BrokerId self;
-    private final TransactionCoordinators coordinators;
+    private final CoordinatorRuntime<TransactionCoordinator> coordinators;
     private final Peers peers;
 
     /** Made once for a broker. */
-    public TransactionQuestions(BrokerId self, TransactionCoordinators coordinators, Peers peers) {
+    public TransactionQuestions(BrokerId self, CoordinatorRuntime<TransactionCoordinator> coordinators, Peers peers) {
         this.self = self;
         this.coordinators = coordinators;
         this.peers = peers;
@@ -45,7 +47,7 @@ public final class TransactionQuestions implements TransactionCheck {
             TransactionRef transaction, ProducerIdentity producer, TopicPartition partition) {
         JoinTransaction request = new JoinTransaction(
                 transaction.transactionalId(), producer, List.of(partition), Optional.empty(), !transaction.joins());
-        Optional<TransactionCoordinator> here = coordinators.here(transaction.transactionalId());
+        Optional<TransactionCoordinator> here = coordinators.find(transaction.transactionalId());
         CompletableFuture<JoinTransaction.Result> answer = here.isEmpty()
                 ? search(request)
                 : here.get()
@@ -100,7 +102,7 @@ public final class TransactionQuestions implements TransactionCheck {
     }
 
     private JoinTransaction.Result askOnce(JoinTransaction request) throws InterruptedException {
-        Optional<TransactionCoordinator> here = coordinators.here(request.transactionalId());
+        Optional<TransactionCoordinator> here = coordinators.find(request.transactionalId());
         if (here.isPresent()) {
             try {
                 return here.get().join(request).get();
@@ -111,7 +113,7 @@ public final class TransactionQuestions implements TransactionCheck {
             }
         }
         BrokerId broker = coordinators
-                .broker(request.transactionalId())
+                .leaderOf(request.transactionalId())
                 .filter(b -> !b.equals(self))
                 .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, "it has no leader"));
         return peers.ask(broker, request, ONE_TRY);
@@ -119,8 +121,7 @@ public final class TransactionQuestions implements TransactionCheck {
 
     /** Whether the one that was asked is not the coordinator, or cannot be reached. */
     private static boolean isMisled(Throwable fault) {
-        Throwable cause = fault instanceof CompletionException && fault.getCause() != null ? fault.getCause() : fault;
-        return cause instanceof RequestException refused
+        return CoordinatorErrors.cause(fault) instanceof RequestException refused
                 && switch (refused.code()) {
                     case NOT_COORDINATOR, NO_LEADER, NOT_LEADER, UNAVAILABLE -> true;
                     default -> false;

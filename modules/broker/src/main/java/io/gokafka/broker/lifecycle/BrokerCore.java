@@ -10,12 +10,13 @@ import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.IntegrityKeys;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.disk.DiskSpace;
-import io.gokafka.broker.group.GroupClock;
+import io.gokafka.broker.group.GroupCoordinator;
 import io.gokafka.broker.group.config.GroupSettings;
 import io.gokafka.broker.hosting.CompactionSchedule;
 import io.gokafka.broker.hosting.GroupServices;
-import io.gokafka.broker.hosting.GroupTicks;
 import io.gokafka.broker.hosting.HangingOffsets;
 import io.gokafka.broker.hosting.HangingTransactions;
 import io.gokafka.broker.hosting.HostedPartitions;
@@ -31,7 +32,6 @@ import io.gokafka.broker.hosting.Scrub;
 import io.gokafka.broker.hosting.SetAsideLogs;
 import io.gokafka.broker.hosting.SetAsideStorage;
 import io.gokafka.broker.hosting.TransactionParts;
-import io.gokafka.broker.hosting.TransactionTicks;
 import io.gokafka.broker.http.Readiness;
 import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
@@ -75,8 +75,6 @@ import java.util.random.RandomGenerator;
  */
 final class BrokerCore implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(BrokerCore.class.getName());
-
-    private static final Duration GROUP_TICK = Duration.ofMillis(100);
 
     private static final Duration HANGING_LOOK = Duration.ofMinutes(1);
 
@@ -170,11 +168,13 @@ final class BrokerCore implements AutoCloseable {
                 self,
                 metadata,
                 hosted,
-                cluster::leader,
+                cluster,
                 peers,
                 TransactionSettings.from(plugins.settings()),
-                GroupClock.system());
-        PartitionFactory factory = factory(reports, transactions);
+                CoordinatorClock.system(),
+                router::isOpen);
+        CoordinatorRuntime<GroupCoordinator> groups = groups(cluster, transactions);
+        PartitionFactory factory = factory(reports, groups, transactions);
         parts.add("open partitions", this::closePartitions); // closed after the host that opens them
         PartitionHost host = parts.add(
                 "partitions", new PartitionHost(self, metadata, consensus, storage, factory, hosted, repairs, space));
@@ -200,19 +200,13 @@ final class BrokerCore implements AutoCloseable {
         parts.add("level upgrade", new LevelUpgrade(self, metadata, peers));
         parts.add("moves", new MoveWatch(metadata, peers::topicsOf, peers::confirmLeads));
         parts.add("replica watch", new ReplicaWatch(self, metadata, hosted, consensus, peers::ask));
-        GroupTicks ticks = new GroupTicks(hosted, metadata, router::isOpen);
-        parts.add("group ticks", Worker.start("group-ticks", GROUP_TICK, () -> {
-            var _ = ticks.tick(); // a slow partition does not hold up the others
-        }));
-        TransactionTicks transactionTicks = new TransactionTicks(hosted, metadata, router::isOpen);
-        parts.add("transaction ticks", Worker.start("transaction-ticks", GROUP_TICK, () -> {
-            var _ = transactionTicks.tick();
-        }));
+        tick("group", groups);
+        tick("transaction", transactions.coordinators());
         KnownTransactions known = new KnownTransactions(metadata::image, peers);
         HangingTransactions hanging = new HangingTransactions(
                 hosted, known, transactions.services().settings().maxTimeout(), System::nanoTime);
         parts.add("hanging transactions", Worker.start("hanging-transactions", HANGING_LOOK, hanging::look));
-        HangingOffsets offsets = new HangingOffsets(hosted, known, System::nanoTime);
+        HangingOffsets offsets = new HangingOffsets(groups, known, System::nanoTime);
         parts.add("hanging offsets", Worker.start("hanging-offsets", HANGING_OFFSETS_LOOK, offsets::look));
         BrokerRemoval removal = new BrokerRemoval(self, metadata, consensus, peers::topicsOf);
         RequestHandlers handlers = new RequestHandlers(
@@ -221,6 +215,7 @@ final class BrokerCore implements AutoCloseable {
                 hosted,
                 leader,
                 new PartitionLeader(self, peers, cluster::leader),
+                groups,
                 transactions,
                 removal,
                 describeConfig(factory),
@@ -231,8 +226,8 @@ final class BrokerCore implements AutoCloseable {
                 config.topics().autoCreate(),
                 security);
 
-        LocalUsage usage =
-                new LocalUsage(version, hosted, space, monitoring.meters()::traffic, security, InstantSource.system());
+        LocalUsage usage = new LocalUsage(
+                version, hosted, groups, space, monitoring.meters()::traffic, security, InstantSource.system());
         parts.add(
                 "surveys",
                 monitoring.start(
@@ -313,13 +308,24 @@ final class BrokerCore implements AutoCloseable {
         return new ConfigDescription(config.id(), metadata, settings, factory::configOf);
     }
 
-    private PartitionFactory factory(LeaderReports reports, TransactionParts transactions) {
+    private void tick(String name, CoordinatorRuntime<?> coordinators) {
+        parts.add(name + " ticks", Worker.start(name + "-ticks", CoordinatorRuntime.TICK_INTERVAL, () -> {
+            var _ = coordinators.tick(); // a slow partition does not hold up the others
+        }));
+    }
+
+    private CoordinatorRuntime<GroupCoordinator> groups(ClusterDirectory cluster, TransactionParts transactions) {
         GroupServices groups = new GroupServices(
                 GroupSettings.from(plugins.settings()),
                 new ImageTopics(metadata::latest),
-                GroupClock.system(),
+                CoordinatorClock.system(),
                 () -> metadata.image().level(),
                 transactions.check());
+        return new CoordinatorRuntime<>(groups.coordinatorType(), metadata, hosted, cluster, router::isOpen);
+    }
+
+    private PartitionFactory factory(
+            LeaderReports reports, CoordinatorRuntime<GroupCoordinator> groups, TransactionParts transactions) {
         TopicConfig defaults = TopicConfig.defaults(
                 config.log(),
                 config.limits().maxRecordBytes(),
@@ -333,7 +339,16 @@ final class BrokerCore implements AutoCloseable {
                 space,
                 transactions.check(),
                 TableBudget.ofHeap(Runtime.getRuntime().maxMemory()));
-        return new PartitionFactory(storage, defaults, services, groups, transactions.services(), reports);
+        return new PartitionFactory(
+                storage,
+                defaults,
+                services,
+                Map.of(
+                        groups.topic(),
+                        groups::open,
+                        transactions.coordinators().topic(),
+                        transactions.coordinators()::open),
+                reports);
     }
 
     /** Topics may be deleted while this broker is down, or does not have them open. */

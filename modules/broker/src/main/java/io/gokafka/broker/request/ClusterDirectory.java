@@ -116,7 +116,7 @@ public final class ClusterDirectory {
      * @param what the partitions coordinate, in the plural
      * @throws RequestException {@code NO_LEADER}
      */
-    void checkCoordinated(String internalTopic, String what) {
+    public void checkCoordinated(String internalTopic, String what) {
         List<Integer> leaderless = metadata.image().topic(internalTopic).stream()
                 .flatMap(topic -> describe(topic).partitions().stream())
                 .filter(p -> p.leader().isEmpty())

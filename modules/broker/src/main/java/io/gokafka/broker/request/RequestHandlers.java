@@ -9,6 +9,8 @@ import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.group.GroupCoordinator;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.TransactionParts;
 import io.gokafka.broker.metadata.BrokerRemoval;
@@ -26,6 +28,7 @@ public final class RequestHandlers {
     private final HostedPartitions hosted;
     private final MetadataLeader leader;
     private final PartitionLeader partitions;
+    private final CoordinatorRuntime<GroupCoordinator> groups;
     private final TransactionParts transactions;
     private final BrokerRemoval removal;
     private final ConfigDescription describeConfig;
@@ -42,6 +45,7 @@ public final class RequestHandlers {
             HostedPartitions hosted,
             MetadataLeader leader,
             PartitionLeader partitions,
+            CoordinatorRuntime<GroupCoordinator> groups,
             TransactionParts transactions,
             BrokerRemoval removal,
             ConfigDescription describeConfig,
@@ -57,6 +61,7 @@ public final class RequestHandlers {
         this.hosted = hosted;
         this.leader = leader;
         this.partitions = partitions;
+        this.groups = groups;
         this.transactions = transactions;
         this.removal = removal;
         this.describeConfig = describeConfig;
@@ -88,7 +93,7 @@ public final class RequestHandlers {
         router.add(DescribeConfig.class, describeConfig);
         router.add(ListConfiguredGroups.class, describeConfig::configuredGroups);
         new ClusterHandlers(metadata, leader, creation, removal, cluster).addTo(router);
-        new GroupHandlers(metadata, hosted, cluster, creation).addTo(router);
+        new GroupHandlers(metadata, groups, creation).addTo(router);
         new SecurityHandlers(metadata, leader, security).addTo(router);
         ProducerIds ids = new ProducerIds(metadata, leader);
         new TransactionHandlers(metadata, cluster, creation, failures, ids, transactions, leader::isBroker)

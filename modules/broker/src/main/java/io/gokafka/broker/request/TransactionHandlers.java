@@ -1,6 +1,5 @@
 package io.gokafka.broker.request;
 
-import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CreateTopic;
@@ -15,7 +14,6 @@ import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.WriteMarkers;
-import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.hosting.TransactionParts;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
@@ -23,7 +21,6 @@ import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.transaction.TransactionCoordinator;
 import io.gokafka.broker.transaction.TransactionsState;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,11 +107,7 @@ final class TransactionHandlers {
         if (metadata.image().topic(TransactionsState.TOPIC).isEmpty()) {
             creation.ensureTransactionsTopic(TRANSACTIONS_TOPIC, context);
         }
-        return new FindTransactionCoordinator.Result(broker(request.transactionalId())
-                .orElseThrow(() -> new RequestException(
-                        ErrorCode.NO_LEADER,
-                        "producer '" + Printable.text(request.transactionalId())
-                                + "' has no coordinator at the moment; try again")));
+        return new FindTransactionCoordinator.Result(transactions.coordinators().locate(request.transactionalId()));
     }
 
     /** Offsets may be committed in a transaction before any group has asked for its coordinator. */
@@ -143,23 +136,7 @@ final class TransactionHandlers {
     }
 
     private ListTransactions.Result list() {
-        List<ListTransactions.Transaction> all = new ArrayList<>();
-        transactions.coordinators().here().forEach(coordinator -> all.addAll(producersOf(coordinator)));
-        directory.checkCoordinated(TransactionsState.TOPIC, "transactions");
-        return new ListTransactions.Result(all);
-    }
-
-    /** Fails when the coordinator cannot confirm its list: other brokers abort transactions that no list has. */
-    private static List<ListTransactions.Transaction> producersOf(TransactionCoordinator coordinator) {
-        try {
-            return coordinator.list().join();
-        } catch (CompletionException e) {
-            if (!(e.getCause() instanceof RequestException refused) || refused.code() != ErrorCode.NOT_COORDINATOR) {
-                throw e;
-            }
-            throw new RequestException(
-                    ErrorCode.NO_LEADER, "the coordinator of some transactions is changing; try again");
-        }
+        return new ListTransactions.Result(transactions.coordinators().listAll(TransactionCoordinator::list));
     }
 
     private CompletableFuture<WriteMarkers.Result> write(WriteMarkers request, RequestContext context) {
@@ -191,19 +168,7 @@ final class TransactionHandlers {
 
     private TransactionCoordinator coordinator(String transactionalId) {
         checkLevel();
-        return transactions
-                .coordinators()
-                .here(transactionalId)
-                .orElseThrow(() -> new Failure(
-                                ErrorCode.NOT_COORDINATOR,
-                                "this broker does not coordinate the transactions of '"
-                                        + Printable.text(transactionalId) + "': find their coordinator first",
-                                broker(transactionalId))
-                        .toException());
-    }
-
-    private Optional<BrokerInfo> broker(String transactionalId) {
-        return transactions.coordinators().broker(transactionalId).flatMap(directory::broker);
+        return transactions.coordinators().require(transactionalId);
     }
 
     private void checkLevel() {

@@ -2,8 +2,9 @@ package io.gokafka.broker.survey;
 
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.disk.DiskSpace;
-import io.gokafka.broker.hosting.GroupPartition;
+import io.gokafka.broker.group.GroupCoordinator;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.security.BrokerSecurity;
@@ -26,6 +27,7 @@ public final class LocalUsage {
     private final long started = System.nanoTime();
     private final String version;
     private final HostedPartitions hosted;
+    private final CoordinatorRuntime<GroupCoordinator> groups;
     private final DiskSpace space;
     private final Supplier<Map<String, DescribeUsage.Traffic>> traffic;
     private final BrokerSecurity security;
@@ -35,12 +37,14 @@ public final class LocalUsage {
     public LocalUsage(
             String version,
             HostedPartitions hosted,
+            CoordinatorRuntime<GroupCoordinator> groups,
             DiskSpace space,
             Supplier<Map<String, DescribeUsage.Traffic>> traffic,
             BrokerSecurity security,
             InstantSource clock) {
         this.version = version;
         this.hosted = hosted;
+        this.groups = groups;
         this.space = space;
         this.traffic = traffic;
         this.security = security;
@@ -85,16 +89,12 @@ public final class LocalUsage {
 
     /** The groups of a coordinator that is changing are missing this once. */
     private List<DescribeUsage.Group> groups() {
-        List<CompletableFuture<List<DescribeUsage.Group>>> asked = new ArrayList<>();
-        for (HostedPartition each : hosted.all()) {
-            if (each instanceof GroupPartition partition && each.replica().isLeader()) {
-                asked.add(partition
-                        .coordinator()
+        List<CompletableFuture<List<DescribeUsage.Group>>> asked = groups.leading().stream()
+                .map(coordinator -> coordinator
                         .usage()
                         .exceptionally(_ -> List.of())
-                        .completeOnTimeout(List.of(), FOR_GROUPS.toMillis(), TimeUnit.MILLISECONDS));
-            }
-        }
+                        .completeOnTimeout(List.of(), FOR_GROUPS.toMillis(), TimeUnit.MILLISECONDS))
+                .toList();
         return asked.stream().flatMap(answer -> answer.join().stream()).toList();
     }
 

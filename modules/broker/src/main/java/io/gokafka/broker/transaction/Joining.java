@@ -6,7 +6,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.TransactionState;
-import io.gokafka.broker.group.GroupPartitioner;
+import io.gokafka.broker.coordinator.CoordinatorPartitioner;
 import io.gokafka.broker.group.state.TopicMark;
 import io.gokafka.broker.group.topics.TopicView;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ final class Joining {
         request.group().ifPresent(group -> {
             int count = topics.partitionCount(TopicNames.CONSUMER_OFFSETS).orElse(1);
             all.add(new TopicPartition(
-                    TopicNames.CONSUMER_OFFSETS, GroupPartitioner.partitionFor(group, Math.max(1, count))));
+                    TopicNames.CONSUMER_OFFSETS, CoordinatorPartitioner.partitionFor(group, Math.max(1, count))));
         });
         return all;
     }

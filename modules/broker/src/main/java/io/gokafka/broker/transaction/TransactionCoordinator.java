@@ -3,18 +3,18 @@ package io.gokafka.broker.transaction;
 import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.group.GroupClock;
+import io.gokafka.broker.coordinator.Coordinator;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorErrors;
 import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.state.StateOperations;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * Coordinates the transactions of one partition of {@code __transaction_state}: the driver around the decisions of this package. It exists on every
  * replica of the partition, and works on the leader.
  *
- * <p>Lifecycle: {@link #tick} about ten times a second, on any replica. A new leader tells partitions of all ends that may not have reached them, and
+ * <p>Lifecycle: a new leader tells partitions of all ends that may not have reached them, and
  * gives open transactions their whole time once more.
  *
  * <p>Threading: safe for use by several threads; nothing blocks. Decisions about one producer follow one another.
@@ -31,13 +31,16 @@ import java.util.function.Supplier;
  * (another broker leads; nothing was done), and those that change something with {@code INDETERMINATE} as well (leadership was lost in between; every
  * request here may be made again). Before the answer {@code CONCURRENT_TRANSACTIONS}, it waits up to 100 ms for the end of the last transaction.
  */
-public final class TransactionCoordinator {
+public final class TransactionCoordinator implements Coordinator {
+    private static final CoordinatorErrors ERRORS = new CoordinatorErrors(
+            "this broker does not coordinate the producer's transactions: find its coordinator first");
+
     /** How long a request waits for the end of the last transaction; clients try again. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
     private final StateOperations<TransactionsState> operations;
     private final TransactionSettings settings;
-    private final GroupClock clock;
+    private final CoordinatorClock clock;
     private final Ends ends;
     private final Decider decider;
     private final Joining joining;
@@ -67,7 +70,7 @@ public final class TransactionCoordinator {
      */
     public CompletableFuture<InitProducer.Result> init(
             InitProducer.Transactional request, Supplier<CompletableFuture<Long>> newId) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             RequestChecks.check(request, settings.maxTimeout());
             return patiently(
                             request.id(),
@@ -82,7 +85,7 @@ public final class TransactionCoordinator {
 
     /** Has partitions join a transaction, or asks whether they have. */
     public CompletableFuture<JoinTransaction.Result> join(JoinTransaction request) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             RequestChecks.check(request);
             return request.verifyOnly() || request.group().isPresent() ? decide(request) : joins.add(request);
         });
@@ -104,7 +107,7 @@ public final class TransactionCoordinator {
      */
     public CompletableFuture<EndTransaction.Result> end(
             EndTransaction request, Supplier<CompletableFuture<Long>> newId) {
-        return checked(() -> {
+        return ERRORS.translate(() -> {
             RequestChecks.checkId(request.transactionalId());
             return patiently(
                     request.transactionalId(),
@@ -117,7 +120,7 @@ public final class TransactionCoordinator {
 
     /** Describes a producer and its last transaction. */
     public CompletableFuture<DescribeTransaction.Result> describe(DescribeTransaction request) {
-        return checked(() -> operations.readConfirmed(state -> state.producer(request.transactionalId())
+        return ERRORS.translate(() -> operations.readConfirmed(state -> state.producer(request.transactionalId())
                 .map(ends::seen)
                 .map(TransactionCoordinator::describe)
                 .orElseThrow(() -> new RequestException(
@@ -127,7 +130,7 @@ public final class TransactionCoordinator {
 
     /** Lists the producers of this partition; fails with {@code NOT_COORDINATOR} when another broker leads it, or this one is about to. */
     public CompletableFuture<List<ListTransactions.Transaction>> list() {
-        return checked(() -> operations.readConfirmed(state -> state.producers().stream()
+        return ERRORS.translate(() -> operations.readConfirmed(state -> state.producers().stream()
                 .map(ends::seen)
                 .map(p -> new ListTransactions.Transaction(
                         p.transactionalId(), p.identity().id(), p.state(), p.openSince()))
@@ -140,12 +143,13 @@ public final class TransactionCoordinator {
      *
      * @return completes, never with a failure, when it is done
      */
+    @Override
     public CompletableFuture<Void> tick() {
         return upkeep.run();
     }
 
     private long now() {
-        return clock.wall().millis();
+        return clock.millis();
     }
 
     private static DescribeTransaction.Result describe(TransactionalProducer producer) {
@@ -159,13 +163,13 @@ public final class TransactionCoordinator {
 
     /** Makes a request again while the last transaction is being ended, for as long as {@link #PATIENCE}. */
     private <T> CompletableFuture<T> patiently(String id, Supplier<CompletableFuture<T>> request) {
-        return patiently(id, request, clock.nanos().getAsLong() + PATIENCE.toNanos());
+        return patiently(id, request, clock.deadline(PATIENCE));
     }
 
     private <T> CompletableFuture<T> patiently(String id, Supplier<CompletableFuture<T>> request, long deadline) {
         return request.get().exceptionallyCompose(fault -> {
             long left = deadline - clock.nanos().getAsLong();
-            return isConcurrent(fault) && left > 0
+            return CoordinatorErrors.hasCode(fault, ErrorCode.CONCURRENT_TRANSACTIONS) && left > 0
                     ? awaitEnd(id, left).thenCompose(_ -> patiently(id, request, deadline))
                     : CompletableFuture.failedFuture(fault);
         });
@@ -177,10 +181,6 @@ public final class TransactionCoordinator {
                 .thenCompose(end -> end.orElseGet(() -> CompletableFuture.completedFuture(null)));
     }
 
-    private static boolean isConcurrent(Throwable fault) {
-        return cause(fault) instanceof RequestException refused && refused.code() == ErrorCode.CONCURRENT_TRANSACTIONS;
-    }
-
     private static RequestException abortedFirst() {
         return new RequestException(
                 ErrorCode.CONCURRENT_TRANSACTIONS,
@@ -189,30 +189,5 @@ public final class TransactionCoordinator {
 
     private static CompletableFuture<Long> noId() {
         return CompletableFuture.failedFuture(new IllegalStateException("this takes no producer id"));
-    }
-
-    /** A request that is not allowed fails its future as well, so that callers have one way to learn of errors. */
-    private static <T> CompletableFuture<T> checked(Supplier<CompletableFuture<T>> operation) {
-        try {
-            return operation.get().exceptionallyCompose(e -> CompletableFuture.failedFuture(translated(cause(e))));
-        } catch (RequestException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    private static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException wrapped && wrapped.getCause() != null
-                ? wrapped.getCause()
-                : failure;
-    }
-
-    /** Clients know coordinators, not leaders of the partitions below. */
-    private static Throwable translated(Throwable failure) {
-        return failure instanceof RequestException refused && refused.code() == ErrorCode.NOT_LEADER
-                ? new RequestException(new Failure(
-                        ErrorCode.NOT_COORDINATOR,
-                        "this broker does not coordinate the producer's transactions: find its coordinator first",
-                        refused.failure().leader()))
-                : failure;
     }
 }

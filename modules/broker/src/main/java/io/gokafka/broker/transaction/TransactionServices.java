@@ -1,6 +1,8 @@
 package io.gokafka.broker.transaction;
 
-import io.gokafka.broker.group.GroupClock;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.coordinator.CoordinatorType;
 import io.gokafka.broker.group.topics.TopicView;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.function.Supplier;
@@ -17,6 +19,18 @@ import java.util.function.Supplier;
 public record TransactionServices(
         TransactionSettings settings,
         TopicView topics,
-        GroupClock clock,
+        CoordinatorClock clock,
         Supplier<FeatureLevel> level,
-        MarkerSender markers) {}
+        MarkerSender markers) {
+    /** The transaction coordinator, for a {@link CoordinatorRuntime}. */
+    public CoordinatorType<TransactionsState, TransactionCoordinator> coordinatorType() {
+        return new CoordinatorType<>(
+                "transactions",
+                "producer",
+                TransactionsState.TOPIC,
+                TransactionCoordinator.class,
+                clock.wall(),
+                () -> new TransactionsState(level),
+                context -> new TransactionCoordinator(context.operations(), this, context.leaderTerm()));
+    }
+}

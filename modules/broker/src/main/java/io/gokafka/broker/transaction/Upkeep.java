@@ -1,7 +1,7 @@
 package io.gokafka.broker.transaction;
 
 import io.gokafka.api.request.TransactionState;
-import io.gokafka.broker.group.GroupClock;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.StateOperations;
@@ -36,7 +36,7 @@ final class Upkeep {
     private final StateOperations<TransactionsState> operations;
     private final Ends ends;
     private final TransactionSettings settings;
-    private final GroupClock clock;
+    private final CoordinatorClock clock;
     private final LongSupplier leading;
     private final AtomicBoolean working = new AtomicBoolean();
     private final Map<String, Deadline> deadlines = new HashMap<>();
@@ -50,7 +50,7 @@ final class Upkeep {
             StateOperations<TransactionsState> operations,
             Ends ends,
             TransactionSettings settings,
-            GroupClock clock,
+            CoordinatorClock clock,
             LongSupplier leading) {
         this.operations = operations;
         this.ends = ends;

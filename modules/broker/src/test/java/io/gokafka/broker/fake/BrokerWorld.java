@@ -24,7 +24,9 @@ import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.config.BrokerKeys;
 import io.gokafka.broker.config.BrokerSettings;
-import io.gokafka.broker.group.GroupClock;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.group.GroupCoordinator;
 import io.gokafka.broker.group.config.GroupSettings;
 import io.gokafka.broker.hosting.GroupServices;
 import io.gokafka.broker.hosting.HostedPartitions;
@@ -60,6 +62,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** All of a broker between its transports and its plugins, on fakes: metadata, partitions, and the handlers of requests. */
@@ -87,6 +90,12 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** What transports see. */
     public final RequestRouter router = new RequestRouter();
+
+    /** The group coordinators; they tick only when a test says so. */
+    public final CoordinatorRuntime<GroupCoordinator> groups;
+
+    /** Whether the group coordinators take the broker for one that answers requests. */
+    public final AtomicBoolean isServing = new AtomicBoolean(true);
 
     /** How much time has passed for groups that has not passed for others. */
     private final AtomicLong groupsAhead = new AtomicLong();
@@ -117,15 +126,24 @@ public final class BrokerWorld implements AutoCloseable {
                 Await.result(metadata.join(new JoinCluster(SELF, UUID.randomUUID(), endpoints, Optional.empty()))));
         reports = new LeaderReports(SELF, metadata, leader, hosted.absences());
         ClusterDirectory directory = new ClusterDirectory(SELF, "cluster", metadata, hosted, consensus);
-        GroupClock clock = new GroupClock(InstantSource.system(), () -> System.nanoTime() + groupsAhead.get());
+        CoordinatorClock clock =
+                new CoordinatorClock(InstantSource.system(), () -> System.nanoTime() + groupsAhead.get());
         TransactionParts transactions = TransactionParts.of(
-                SELF, metadata, hosted, directory::leader, peers, TransactionSettings.from(Settings.defaults()), clock);
-        GroupServices groups = new GroupServices(
+                SELF,
+                metadata,
+                hosted,
+                directory,
+                peers,
+                TransactionSettings.from(Settings.defaults()),
+                clock,
+                router::isOpen);
+        GroupServices groupServices = new GroupServices(
                 GroupSettings.from(Settings.defaults()),
                 new ImageTopics(metadata::latest),
                 clock,
                 () -> metadata.image().level(),
                 transactions.check());
+        groups = new CoordinatorRuntime<>(groupServices.coordinatorType(), metadata, hosted, directory, isServing::get);
         factory = new PartitionFactory(
                 slices.storage(),
                 TopicConfig.defaults(LogConfig.DEFAULT, MAX_BATCH, TopicConfig.Retention.DEFAULT),
@@ -136,8 +154,11 @@ public final class BrokerWorld implements AutoCloseable {
                         Background.threads(),
                         room,
                         transactions.check()),
-                groups,
-                transactions.services(),
+                Map.of(
+                        groups.topic(),
+                        groups::open,
+                        transactions.coordinators().topic(),
+                        transactions.coordinators()::open),
                 reports);
         host = newHost();
         BrokerRemoval removal = new BrokerRemoval(SELF, metadata, consensus, peers::topicsOf);
@@ -149,6 +170,7 @@ public final class BrokerWorld implements AutoCloseable {
                         hosted,
                         leader,
                         partitions,
+                        groups,
                         transactions,
                         removal,
                         new ConfigDescription(SELF, metadata, settings, factory::configOf),

@@ -7,6 +7,7 @@ import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.group.classic.ClassicGeneration;
 import io.gokafka.broker.group.classic.ClassicSettings;
 import io.gokafka.broker.group.config.GroupSettings;
@@ -222,7 +223,7 @@ final class ClassicWorld {
         return new ClassicCoordinator(
                 operations,
                 settings,
-                new GroupClock(() -> now, () -> millis() * 1_000_000),
+                new CoordinatorClock(() -> now, () -> millis() * 1_000_000),
                 () -> "%04d".formatted(ids++));
     }
 }

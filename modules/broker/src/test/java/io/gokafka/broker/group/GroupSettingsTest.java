@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.coordinator.CoordinatorPartitioner;
 import io.gokafka.broker.group.classic.ClassicSettings;
 import io.gokafka.broker.group.config.GroupSettings;
 import io.gokafka.broker.group.migration.MigrationPolicy;
@@ -78,6 +79,6 @@ final class GroupSettingsTest {
     }
 
     private static int partition(String group, int partitions) {
-        return GroupPartitioner.partitionFor(group, partitions);
+        return CoordinatorPartitioner.partitionFor(group, partitions);
     }
 }

@@ -14,6 +14,7 @@ import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.group.config.GroupSettings;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
@@ -190,7 +191,7 @@ final class GroupWorld {
     }
 
     private GroupCoordinator newCoordinator(MapTopics known) {
-        GroupClock clock = new GroupClock(() -> now, () -> millis() * 1_000_000);
+        CoordinatorClock clock = new CoordinatorClock(() -> now, () -> millis() * 1_000_000);
         Transactions transactions = new Transactions(
                 OFFSETS,
                 (transaction, producer, partition) -> check.check(transaction, producer, partition),

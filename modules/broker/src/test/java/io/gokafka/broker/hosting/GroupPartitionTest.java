@@ -19,10 +19,12 @@ import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.storage.LogConfig;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorPartition;
 import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.fake.MemoryDisk;
-import io.gokafka.broker.group.GroupClock;
+import io.gokafka.broker.group.GroupCoordinator;
 import io.gokafka.broker.group.config.GroupSettings;
 import io.gokafka.broker.group.state.TopicMark;
 import io.gokafka.broker.group.topics.TopicView;
@@ -50,18 +52,22 @@ final class GroupPartitionTest {
     private static final TransactionMarker COMMITTED = new TransactionMarker(5, (short) 1, true, 1, 1);
 
     private final MemoryDisk disk = new MemoryDisk();
-    private GroupPartition partition = open();
+    private CoordinatorPartition<GroupCoordinator> partition = open();
     private FakeGroup log = join();
 
-    private GroupPartition open() {
+    private CoordinatorPartition<GroupCoordinator> open() {
         GroupServices services = new GroupServices(
                 GroupSettings.from(Settings.defaults()),
                 new OneTopic(),
-                new GroupClock(InstantSource.system(), System::nanoTime),
+                new CoordinatorClock(InstantSource.system(), System::nanoTime),
                 () -> FeatureLevel.NEWEST,
                 (transaction, producer, asking) -> CompletableFuture.completedFuture(1L));
-        return GroupPartition.create(
-                new TopicPartition(TopicNames.CONSUMER_OFFSETS, 0), LOG, disk.open(), LogConfig.DEFAULT, services);
+        return CoordinatorPartition.open(
+                services.coordinatorType(),
+                new TopicPartition(TopicNames.CONSUMER_OFFSETS, 0),
+                LOG,
+                disk.open(),
+                LogConfig.DEFAULT);
     }
 
     private FakeGroup join() {

@@ -12,7 +12,6 @@ import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,8 +21,6 @@ final class GroupTicksTest {
     private static final String GROUP = "readers";
 
     private final BrokerWorld world = new BrokerWorld();
-    private final AtomicBoolean isServing = new AtomicBoolean(true);
-    private final GroupTicks ticks = new GroupTicks(world.hosted, world.metadata, isServing::get);
 
     @BeforeEach
     void aGroupHasAMember() {
@@ -54,7 +51,7 @@ final class GroupTicksTest {
 
     private int membersAfterSilence() {
         for (int i = 0; i < 3; i++) { // the first begins the sessions
-            Await.result(ticks.tick());
+            Await.result(world.groups.tick());
             world.passForGroups(Duration.ofSeconds(11));
         }
         return answer(new DescribeGroup(GROUP)).members().size();
@@ -62,9 +59,9 @@ final class GroupTicksTest {
 
     @Test
     void nobodyIsMissedWhoCannotBeHeard() {
-        isServing.set(false);
+        world.isServing.set(false);
         assertEquals(1, membersAfterSilence());
-        isServing.set(true);
+        world.isServing.set(true);
         assertEquals(0, membersAfterSilence());
     }
 

@@ -29,10 +29,10 @@ import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.request.TransactionState;
 import io.gokafka.api.storage.EntryRun;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.coordinator.CoordinatorPartitioner;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.fake.Logged;
-import io.gokafka.broker.group.GroupPartitioner;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.state.FeatureLevel;
@@ -63,7 +63,7 @@ final class KnownTransactionsTest {
     private final AtomicLong nanos = new AtomicLong();
     private final KnownTransactions known = new KnownTransactions(
             world.metadata::image, new Peers(BrokerInfo.RAFT, new Loopback(), world.metadata::image));
-    private final HangingOffsets hanging = new HangingOffsets(world.hosted, known, nanos::get);
+    private final HangingOffsets hanging = new HangingOffsets(world.groups, known, nanos::get);
 
     private Supplier<CompletableFuture<ListTransactions.Result>> listing = () -> world.send(new ListTransactions());
     private ProducerIdentity producer = new ProducerIdentity(0, (short) 0);
@@ -226,7 +226,7 @@ final class KnownTransactionsTest {
 
     private TopicPartition partitionOf(String topic, String key) {
         int count = world.metadata.image().topic(topic).orElseThrow().partitionCount();
-        return new TopicPartition(topic, GroupPartitioner.partitionFor(key, count));
+        return new TopicPartition(topic, CoordinatorPartitioner.partitionFor(key, count));
     }
 
     private FakeGroup coordinator() {

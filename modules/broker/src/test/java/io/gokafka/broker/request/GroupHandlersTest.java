@@ -13,9 +13,9 @@ import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.coordinator.CoordinatorPartitioner;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeGroup;
-import io.gokafka.broker.group.GroupPartitioner;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +60,7 @@ final class GroupHandlersTest {
                 .topic(TopicNames.CONSUMER_OFFSETS)
                 .orElseThrow()
                 .partitionCount();
-        return world.group(TopicNames.CONSUMER_OFFSETS, GroupPartitioner.partitionFor(GROUP, partitions));
+        return world.group(TopicNames.CONSUMER_OFFSETS, CoordinatorPartitioner.partitionFor(GROUP, partitions));
     }
 
     private List<String> listed() {

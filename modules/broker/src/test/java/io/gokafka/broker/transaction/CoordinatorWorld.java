@@ -10,10 +10,10 @@ import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.LogConfig;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.fake.MemoryDisk;
-import io.gokafka.broker.group.GroupClock;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplayLog;
@@ -51,8 +51,8 @@ final class CoordinatorWorld implements AutoCloseable {
     }
 
     private CoordinatorWorld(TransactionSettings settings) {
-        GroupClock clock =
-                new GroupClock(() -> Instant.now().plusNanos(ahead.get()), () -> System.nanoTime() + ahead.get());
+        CoordinatorClock clock =
+                new CoordinatorClock(() -> Instant.now().plusNanos(ahead.get()), () -> System.nanoTime() + ahead.get());
         machine = StateMachine.start(
                 new TransactionsState(() -> FeatureLevel.TRANSACTIONS),
                 new ReplayLog(replica),

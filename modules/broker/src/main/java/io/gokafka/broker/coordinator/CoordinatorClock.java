@@ -1,0 +1,35 @@
+package io.gokafka.broker.coordinator;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.function.LongSupplier;
+
+/**
+ * The two clocks of a coordinator. Timeouts are measured with the steady clock, which never jumps. Stored records carry the time of day.
+ *
+ * <p>Threading: both sources must be safe for use by several threads.
+ *
+ * @param wall the time of day
+ * @param nanos a steady clock, as {@link System#nanoTime}
+ */
+public record CoordinatorClock(InstantSource wall, LongSupplier nanos) {
+    /** The machine's clocks. */
+    public static CoordinatorClock system() {
+        return new CoordinatorClock(InstantSource.system(), System::nanoTime);
+    }
+
+    /** The time of day, in milliseconds since 1970. */
+    public long millis() {
+        return wall.millis();
+    }
+
+    /** The moment on the steady clock that lies this far ahead, in nanoseconds. */
+    public long deadline(Duration ahead) {
+        return nanos.getAsLong() + ahead.toNanos();
+    }
+
+    /** Whether a moment that {@link #deadline} returned has come. */
+    public boolean isPast(long deadline) {
+        return nanos.getAsLong() - deadline >= 0;
+    }
+}

@@ -1,0 +1,71 @@
+package io.gokafka.broker.coordinator;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.group.text.Printable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/**
+ * Turns the failures inside a coordinator into the errors that its clients know. Safe for use by several threads.
+ *
+ * @param notCoordinator the message of {@code NOT_COORDINATOR}
+ */
+public record CoordinatorErrors(String notCoordinator) {
+    /**
+     * Runs a request, and translates its failure.
+     *
+     * <ul>
+     *   <li>A {@link RequestException} that the request throws fails the future, so that callers have one way to learn of errors.
+     *   <li>A future that fails with {@code NOT_LEADER} fails with {@code NOT_COORDINATOR}: clients do not know the partition behind a coordinator.
+     *   <li>Messages are made printable, because they quote names that clients choose.
+     * </ul>
+     */
+    public <T> CompletableFuture<T> translate(Supplier<CompletableFuture<T>> request) {
+        try {
+            return request.get().exceptionallyCompose(e -> CompletableFuture.failedFuture(forClient(cause(e))));
+        } catch (RequestException e) {
+            return CompletableFuture.failedFuture(printable(e));
+        }
+    }
+
+    /** The failure of a future, without the {@link CompletionException} around it. */
+    public static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException wrapped && wrapped.getCause() != null
+                ? wrapped.getCause()
+                : failure;
+    }
+
+    /** Whether a future has failed with this code. */
+    public static boolean hasCode(Throwable failure, ErrorCode code) {
+        return cause(failure) instanceof RequestException refused && refused.code() == code;
+    }
+
+    /** Whether a future has failed with an error that may pass by itself. */
+    public static boolean isRetriable(Throwable failure) {
+        return cause(failure) instanceof RequestException refused
+                && refused.code().isRetriable();
+    }
+
+    private Throwable forClient(Throwable cause) {
+        if (!(cause instanceof RequestException refused)) {
+            return cause;
+        }
+        return refused.code() == ErrorCode.NOT_LEADER
+                ? new RequestException(new Failure(
+                        ErrorCode.NOT_COORDINATOR,
+                        notCoordinator,
+                        refused.failure().leader()))
+                : printable(refused);
+    }
+
+    private static RequestException printable(RequestException refused) {
+        Failure failure = refused.failure();
+        String message = Printable.message(failure.message());
+        return message.equals(failure.message())
+                ? refused
+                : new RequestException(new Failure(failure.code(), message, failure.leader()));
+    }
+}

@@ -1,0 +1,110 @@
+package io.gokafka.broker.coordinator;
+
+import io.gokafka.api.LogId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.consensus.Role;
+import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Storage;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.PartitionReader;
+import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.state.ReplayLog;
+import io.gokafka.broker.state.ReplicatedState;
+import io.gokafka.broker.state.StateMachine;
+import io.gokafka.broker.topic.TopicConfig;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One partition of a coordinator's topic on this broker: the replica, the state machine that replays the replica's log, and the {@link Coordinator}.
+ *
+ * <p>Lifecycle: {@link #open}, {@link Replica#open}, {@link #close}. Threading: safe for use by several threads.
+ *
+ * @param <C> the coordinator
+ */
+public final class CoordinatorPartition<C extends Coordinator> implements HostedPartition {
+    private final TopicPartition name;
+    private final Replica replica;
+    private final StateMachine<?> machine;
+    private final C coordinator;
+    private final PartitionReader reader;
+    private volatile boolean closed;
+
+    private <S extends ReplicatedState> CoordinatorPartition(
+            CoordinatorType<S, C> type, TopicPartition name, Replica replica) {
+        this.name = name;
+        this.replica = replica;
+        StateMachine<S> started = StateMachine.start(
+                type.newState().get(), new ReplayLog(replica), type.clock(), type.name() + "-" + name, (_, _) -> {});
+        this.machine = started;
+        this.coordinator = type.newCoordinator().apply(new CoordinatorContext<>(name, started, this::leaderTerm));
+        this.reader = new PartitionReader(replica);
+        replica.addListener(machine);
+        replica.addRoleListener(role -> coordinator.onLeadership(role instanceof Role.Leader));
+    }
+
+    /**
+     * Opens the partition's store and restores the state from its snapshot. Blocks.
+     *
+     * @throws RuntimeException when the store or the snapshot cannot be read; the store is closed then
+     */
+    public static <C extends Coordinator> CoordinatorPartition<C> open(
+            CoordinatorType<?, C> type, TopicPartition name, LogId id, Storage storage, LogConfig config) {
+        ReplicaStore store = storage.open(id, config);
+        try {
+            return new CoordinatorPartition<>(type, name, Replica.create(id, store));
+        } catch (RuntimeException e) {
+            store.close(); // so that a damaged store can be set aside
+            throw e;
+        }
+    }
+
+    private long leaderTerm() {
+        long term = replica.role().term();
+        return !closed && replica.isLeader() ? term : 0;
+    }
+
+    @Override
+    public TopicPartition name() {
+        return name;
+    }
+
+    @Override
+    public Replica replica() {
+        return replica;
+    }
+
+    @Override
+    public PartitionReader reader() {
+        return reader;
+    }
+
+    /** The coordinator, whether the replica leads or not. */
+    public C coordinator() {
+        return coordinator;
+    }
+
+    @Override
+    public void reconfigure(TopicConfig config) {
+        // The state machine decides what the log keeps; the settings of topics do not apply.
+    }
+
+    @Override
+    public CompletableFuture<Void> endTransaction(TransactionMarker marker) {
+        return coordinator instanceof Coordinator.Transactional transactional
+                ? transactional.endTransaction(marker)
+                : HostedPartition.super.endTransaction(marker);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        try {
+            machine.close();
+            coordinator.onLeadership(false); // else requests that the coordinator holds back would wait for ever
+        } finally {
+            replica.close();
+        }
+    }
+}
