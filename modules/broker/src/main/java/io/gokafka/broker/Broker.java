@@ -2,8 +2,8 @@ package io.gokafka.broker;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.broker.config.LoadedConfig;
+import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.lifecycle.BrokerStartup;
-import io.gokafka.broker.lifecycle.DataDirectory;
 import io.gokafka.broker.lifecycle.RunningBroker;
 import io.gokafka.broker.plugin.Plugins;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.gokafka.broker.coordinator;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.text.Printable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Session;
-import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.text.Printable;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.MonitoringKeys;
-import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.text.Printable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -6,6 +6,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.http.HttpBootstrap;
 import java.nio.file.Path;
 import java.time.Duration;

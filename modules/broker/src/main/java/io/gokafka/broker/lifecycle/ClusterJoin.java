@@ -10,6 +10,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.http.HttpBootstrap;
 import io.gokafka.broker.state.FeatureLevel;
 import java.lang.System.Logger.Level;

@@ -7,6 +7,8 @@ import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.datadir.DataDirectory;
+import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;

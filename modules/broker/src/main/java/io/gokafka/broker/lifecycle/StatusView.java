@@ -2,7 +2,7 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Metadata;
-import io.gokafka.broker.console.Site;
+import io.gokafka.broker.feature.management.console.Site;
 import io.gokafka.broker.hosting.Absence;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.http.ClusterView;

@@ -2,6 +2,10 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.datadir.DataDirectory;
+import io.gokafka.broker.datadir.Identity;
+import io.gokafka.broker.datadir.IdentityFile;
+import io.gokafka.broker.datadir.OwnerOnly;
 import io.gokafka.broker.hosting.Repairs;
 import io.gokafka.broker.offline.Folders;
 import java.io.IOException;

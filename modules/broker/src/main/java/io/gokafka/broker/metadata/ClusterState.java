@@ -2,6 +2,7 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.record.Record;
+import io.gokafka.broker.codec.StoredInput;
 import io.gokafka.broker.metadata.ClusterImage.Leader;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterImage.Topic;
@@ -24,7 +25,6 @@ import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
 import io.gokafka.broker.state.StateRecord;
-import io.gokafka.broker.state.StoredInput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

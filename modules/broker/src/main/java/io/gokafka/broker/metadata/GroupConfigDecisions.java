@@ -5,7 +5,7 @@ import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.ConsumerTimes;
-import io.gokafka.broker.group.config.GroupConfig;
+import io.gokafka.broker.feature.group.config.GroupConfig;
 import io.gokafka.broker.metadata.ClusterRecord.GroupConfigured;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;

@@ -1,7 +1,6 @@
 package io.gokafka.broker.partition;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.broker.transaction.TransactionCheck;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Set;

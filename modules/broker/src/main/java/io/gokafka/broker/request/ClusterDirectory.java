@@ -59,7 +59,7 @@ public final class ClusterDirectory {
     }
 
     /** The feature level that the cluster uses, as far as this broker has heard. */
-    FeatureLevel level() {
+    public FeatureLevel level() {
         return metadata.image().level();
     }
 

@@ -10,11 +10,11 @@ import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.transaction.TransactionsState;
 import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.peer.MetadataLeader;
-import io.gokafka.broker.transaction.TransactionsState;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

@@ -18,7 +18,7 @@ import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.config.LogKeys;
 import io.gokafka.broker.config.RetentionKeys;
-import io.gokafka.broker.group.config.GroupConfig;
+import io.gokafka.broker.feature.group.config.GroupConfig;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;

@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 /** Turns what went wrong inside into what a client is told. */
-final class Failures {
+public final class Failures {
     private static final System.Logger LOG = System.getLogger(Failures.class.getName());
 
     private final ClusterDirectory directory;
@@ -29,7 +29,7 @@ final class Failures {
     }
 
     /** What a client is told; a defect is logged with its stack trace, and not shown to the client. */
-    RequestException toRequestException(Throwable fault) {
+    public RequestException toRequestException(Throwable fault) {
         return switch (fault) {
             case RequestException e -> e;
             case CompletionException e when e.getCause() != null -> toRequestException(e.getCause());

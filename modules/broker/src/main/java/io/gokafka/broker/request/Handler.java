@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
  * @param <Q> the request
  * @param <R> the answer
  */
-interface Handler<Q extends Request<R>, R extends Response> {
+public interface Handler<Q extends Request<R>, R extends Response> {
     /** Answers; blocks only to slow the caller down, or as the request's documentation says. */
     CompletableFuture<R> handle(Q request, RequestContext context) throws InterruptedException;
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p>Threading: safe for use by several threads; while one takes a block, the others wait.
  */
-final class ProducerIds implements BlockingHandler<InitProducer, InitProducer.Result> {
+public final class ProducerIds implements BlockingHandler<InitProducer, InitProducer.Result> {
     private static final InitProducer BLOCK = new InitProducer();
 
     private final ClusterMetadata metadata;

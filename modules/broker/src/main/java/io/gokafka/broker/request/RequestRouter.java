@@ -29,7 +29,7 @@ public final class RequestRouter implements Requests {
     private volatile String refusal = "the broker is starting up; try again in a moment";
 
     /** Adds a handler; all before {@link #open}. */
-    <Q extends Request<R>, R extends Response> void add(Class<Q> kind, Handler<Q, R> handler) {
+    public <Q extends Request<R>, R extends Response> void add(Class<Q> kind, Handler<Q, R> handler) {
         handlers.put(kind, handler);
     }
 

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  *
  * <p>Threading: safe for use by several threads; blocks.
  */
-final class TopicCreation implements BlockingHandler<CreateTopic, CreateTopic.Result> {
+public final class TopicCreation implements BlockingHandler<CreateTopic, CreateTopic.Result> {
     /** For who can wait as long as it may take: until there is a leader of the metadata, and then those of the partitions. */
     static final Duration AT_MOST = Duration.ofSeconds(25);
 
@@ -53,12 +53,12 @@ final class TopicCreation implements BlockingHandler<CreateTopic, CreateTopic.Re
     }
 
     /** Creates the internal topic of committed offsets if it does not exist; at the metadata's leader or through it. */
-    void ensureOffsetsTopic(CreateTopic request, RequestContext context) throws InterruptedException {
+    public void ensureOffsetsTopic(CreateTopic request, RequestContext context) throws InterruptedException {
         ensure(request, () -> metadata.createOffsetsTopic().thenApply(this::planned), context, AT_MOST);
     }
 
     /** The same for the internal topic of transactions. */
-    void ensureTransactionsTopic(CreateTopic request, RequestContext context) throws InterruptedException {
+    public void ensureTransactionsTopic(CreateTopic request, RequestContext context) throws InterruptedException {
         ensure(request, () -> metadata.createTransactionsTopic().thenApply(this::planned), context, AT_MOST);
     }
 

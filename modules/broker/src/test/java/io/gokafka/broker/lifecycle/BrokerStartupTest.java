@@ -10,6 +10,8 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.config.ConfigLoader;
+import io.gokafka.broker.datadir.Identity;
+import io.gokafka.broker.datadir.IdentityFile;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.FreePorts;

@@ -17,6 +17,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.datadir.Identity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -12,6 +12,8 @@ import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.datadir.DataDirectory;
+import io.gokafka.broker.datadir.Identity;
 import io.gokafka.tck.storage.InMemoryStorageProvider;
 import java.io.IOException;
 import java.nio.file.Files;

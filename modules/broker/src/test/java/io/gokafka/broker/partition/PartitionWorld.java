@@ -17,7 +17,6 @@ import io.gokafka.broker.fake.FakeRoom;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.topic.TopicConfig;
-import io.gokafka.broker.transaction.TransactionCheck;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.storage.Batches;
 import java.time.Duration;

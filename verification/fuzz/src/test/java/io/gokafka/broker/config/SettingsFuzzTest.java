@@ -14,7 +14,7 @@ import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.TransportProvider;
-import io.gokafka.broker.security.access.Hosts;
+import io.gokafka.broker.text.Hosts;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.fuzz.Fuzz;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.gokafka.broker.security.access;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.text.Hosts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.gokafka.broker.security.audit;
 
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.text.Printable;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package io.gokafka.broker.security.audit;
 
 import io.gokafka.api.security.Right;
-import io.gokafka.broker.group.text.Printable;
 import io.gokafka.broker.http.Json;
+import io.gokafka.broker.text.Printable;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.gokafka.broker.security.login;
 
-import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -18,7 +18,7 @@ import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.tls.CryptoThreads;
 import io.gokafka.broker.config.SecurityKeys;
-import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.text.Printable;
 import java.lang.System.Logger.Level;
 import java.text.ParseException;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.Quotas;
-import io.gokafka.broker.security.access.Hosts;
+import io.gokafka.broker.text.Hosts;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

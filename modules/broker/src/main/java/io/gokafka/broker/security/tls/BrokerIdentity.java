@@ -3,7 +3,7 @@ package io.gokafka.broker.security.tls;
 import io.gokafka.api.config.Settings;
 import io.gokafka.broker.config.NameSource;
 import io.gokafka.broker.config.SecurityKeys;
-import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.text.Printable;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;

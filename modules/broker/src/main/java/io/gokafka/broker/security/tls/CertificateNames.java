@@ -1,7 +1,7 @@
 package io.gokafka.broker.security.tls;
 
 import io.gokafka.broker.config.NameSource;
-import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.text.Printable;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.gokafka.broker.security.tls;
 
 import io.gokafka.api.tls.TlsContexts;
-import io.gokafka.broker.group.text.Printable;
+import io.gokafka.broker.text.Printable;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.CertPathBuilder;

@@ -17,6 +17,7 @@ import io.gokafka.api.security.Right;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
 import io.gokafka.broker.security.audit.Audit;
+import io.gokafka.broker.text.Hosts;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;

@@ -1,0 +1,99 @@
+package io.gokafka.broker.codec;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Varint;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Reads what {@link ByteWriter} wrote; throws a {@link RuntimeException} when the bytes are something else. Not
+ * thread-safe.
+ */
+public final class ByteReader {
+    private final ByteBuffer buffer;
+
+    public ByteReader(byte[] bytes) {
+        buffer = ByteBuffer.wrap(bytes);
+    }
+
+    public long number() {
+        return Varint.readLong(buffer);
+    }
+
+    public short small() {
+        long number = number();
+        if (number != (short) number) {
+            throw new ArithmeticException(number + " is no number of two bytes");
+        }
+        return (short) number;
+    }
+
+    public int integer() {
+        return Math.toIntExact(number());
+    }
+
+    public byte[] bytes() {
+        byte[] value = new byte[length()];
+        buffer.get(value);
+        return value;
+    }
+
+    public String text() {
+        byte[] text = bytes();
+        return text.length == 0 ? "" : new String(text, StandardCharsets.UTF_8); // most offsets have no note
+    }
+
+    public SortedSet<String> texts() {
+        SortedSet<String> values = new TreeSet<>();
+        for (int left = length(); left > 0; left--) {
+            values.add(text());
+        }
+        return values;
+    }
+
+    public Optional<String> optional() {
+        return integer() == 0 ? Optional.empty() : Optional.of(text());
+    }
+
+    public SortedMap<String, Integer> counts() {
+        SortedMap<String, Integer> values = new TreeMap<>();
+        for (int left = length(); left > 0; left--) {
+            values.put(text(), integer());
+        }
+        return values;
+    }
+
+    public SortedSet<TopicPartition> partitions() {
+        SortedSet<TopicPartition> values = new TreeSet<>();
+        for (int topics = length(); topics > 0; topics--) {
+            String topic = text();
+            int last = 0;
+            for (int left = length(); left > 0; left--) {
+                last += integer();
+                values.add(new TopicPartition(topic, last));
+            }
+        }
+        return values;
+    }
+
+    /** Nothing may be left over: bytes that nobody reads are a format that nobody knows. */
+    public void end() {
+        if (buffer.hasRemaining()) {
+            throw new IllegalArgumentException(buffer.remaining() + " bytes more than expected");
+        }
+    }
+
+    /** A length or count: every item takes a byte at least, so a larger one is damage, found before memory is taken. */
+    public int length() {
+        int length = integer();
+        if (length < 0 || length > buffer.remaining()) {
+            throw new IllegalArgumentException("a length of " + length + " with " + buffer.remaining() + " bytes left");
+        }
+        return length;
+    }
+}

@@ -1,0 +1,38 @@
+package io.gokafka.broker.codec;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+
+/** Checks for records and snapshots that are read by a {@link DataInputStream} over a {@link ByteArrayInputStream}. */
+public final class StoredInput {
+    private StoredInput() {}
+
+    /** Reads the size of a list or an array. Each element takes at least one byte, so a larger size is damage. */
+    public static int count(DataInputStream in) throws IOException {
+        int count = in.readInt();
+        if (count < 0 || count > in.available()) {
+            throw new IOException("it has a count of " + count + " with " + in.available() + " bytes left");
+        }
+        return count;
+    }
+
+    /** Reads an array that follows its size. */
+    public static byte[] bytes(DataInputStream in) throws IOException {
+        return in.readNBytes(count(in));
+    }
+
+    /** Checks that all bytes were read. A count that is too low would otherwise drop a part of the state silently. */
+    public static void end(DataInputStream in) throws IOException {
+        if (in.available() > 0) {
+            throw new IOException(in.available() + " bytes follow its end");
+        }
+    }
+
+    /** The error that stops the replica; {@code what} names the record or snapshot. */
+    public static IllegalStateException damaged(String what, Exception cause) {
+        String why = cause instanceof EOFException ? "it is cut off" : cause.getMessage();
+        return new IllegalStateException("cannot read " + what + ": " + why, cause);
+    }
+}

@@ -1,0 +1,5 @@
+/** Reads and writes the fields of stored records and snapshots. */
+@NullMarked
+package io.gokafka.broker.codec;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,161 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.request.ClassicHeartbeat;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.JoinGroup;
+import io.gokafka.api.request.LeaveGroup;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SyncGroup;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.feature.group.classic.ClassicRules;
+import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.Member;
+import io.gokafka.broker.feature.group.state.Outcome;
+import io.gokafka.broker.state.Decision;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Requests of the classic protocol: those to a group whose coordinator assigns are answered here, all others by {@link
+ * ClassicCoordinator}.
+ *
+ * <p>Threading: safe for use by several threads; nothing blocks.
+ */
+final class ClassicRequests {
+    private final Decider decider;
+    private final ClassicCoordinator classic;
+    private final ClassicMembers members;
+    private final Leaving leaving;
+    private final Sessions sessions;
+    private final CoordinatorClock clock;
+    private final Supplier<String> uniqueness;
+
+    /**
+     * Made once for a partition.
+     *
+     * @param uniqueness what makes the id of a new member differ from all others
+     */
+    ClassicRequests(
+            Decider decider,
+            ClassicMembers members,
+            Leaving leaving,
+            Sessions sessions,
+            CoordinatorClock clock,
+            Supplier<String> uniqueness) {
+        this.decider = decider;
+        this.classic = decider.classic();
+        this.members = members;
+        this.leaving = leaving;
+        this.sessions = sessions;
+        this.clock = clock;
+        this.uniqueness = uniqueness;
+    }
+
+    CompletableFuture<JoinGroup.Result> join(JoinGroup request, RequestContext caller) {
+        String name = request.group();
+        String newId = ClassicRules.newMemberId(request.instanceId().orElse(caller.clientId()), uniqueness.get());
+        sessions.heard(name, request.memberId());
+        return decide(
+                name,
+                group -> members.join(group, request, caller, newId, clock.millis()),
+                answer -> {
+                    if (answer instanceof JoinGroup.Joined joined) {
+                        sessions.joined(name, joined.memberId(), request.sessionTimeout());
+                    }
+                },
+                () -> classic.join(request, caller),
+                true);
+    }
+
+    CompletableFuture<SyncGroup.Result> sync(SyncGroup request) {
+        sessions.heard(request.group(), request.memberId());
+        return decide(
+                request.group(),
+                group -> Outcome.unchanged(Optional.of(members.sync(group, request))),
+                answer -> {},
+                () -> classic.sync(request),
+                true);
+    }
+
+    CompletableFuture<ClassicHeartbeat.Result> heartbeat(ClassicHeartbeat request) {
+        sessions.heard(request.group(), request.memberId());
+        return decide(
+                request.group(),
+                group -> Outcome.unchanged(Optional.of(heartbeat(group, request))),
+                answer -> {},
+                () -> classic.heartbeat(request),
+                false);
+    }
+
+    CompletableFuture<LeaveGroup.Result> leave(LeaveGroup request) {
+        return decide(
+                request.group(),
+                group -> leaving.leave(group, request, clock.millis()),
+                answer -> {},
+                () -> classic.leave(request),
+                true);
+    }
+
+    /** One that is told to join again has its rebalance timeout for it. */
+    private ClassicHeartbeat.Result heartbeat(Group group, ClassicHeartbeat request) {
+        try {
+            return members.heartbeat(group, request);
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.REBALANCE_IN_PROGRESS) {
+                Duration timeout = group.member(request.memberId())
+                        .map(Member::rebalanceTimeout)
+                        .orElse(GroupSettings.MAX_REBALANCE_TIMEOUT);
+                sessions.mustJoin(group.name(), request.memberId(), timeout);
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Asks the group which protocol it has, in the same decision that then follows it.
+     *
+     * @param byCoordinator for a group whose coordinator assigns; no answer when the group has just become a classic one
+     * @param told gets what the coordinator has answered, once it is committed
+     * @param byMembers for a classic group
+     * @param needsConfirmation see {@link Decision}; a heartbeat that succeeds tells the member nothing new, and needs none
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the answer may be a future, which follow composes
+    private <T> CompletableFuture<T> decide(
+            String name,
+            Function<Group, Outcome<Optional<T>>> byCoordinator,
+            Consumer<T> told,
+            Supplier<ClassicCoordinator.Attempt<T>> byMembers,
+            boolean needsConfirmation) {
+        Decider.Attempt<Optional<T>> here = decider.attempt(name, byCoordinator);
+        ClassicCoordinator.Attempt<T> there = byMembers.get();
+        AtomicBoolean assigned = new AtomicBoolean();
+        CompletableFuture<CompletableFuture<Optional<T>>> decided = decider.operations()
+                .decide(name, state -> {
+                    if (state.group(name).members().isEmpty()) {
+                        Decision<CompletableFuture<T>> decision = there.decide(state);
+                        return new Decision<>(
+                                decision.records(), decision.answer().thenApply(Optional::of), needsConfirmation);
+                    }
+                    Decision<Optional<T>> decision = here.decide(state);
+                    assigned.set(true);
+                    return new Decision<>(
+                            decision.records(),
+                            CompletableFuture.completedFuture(decision.answer()),
+                            needsConfirmation);
+                });
+        return here.follow(there.follow(decided)).thenCompose(answer -> {
+            if (assigned.get()) {
+                answer.ifPresent(told);
+            }
+            return answer.map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> byMembers.get().decide());
+        });
+    }
+}

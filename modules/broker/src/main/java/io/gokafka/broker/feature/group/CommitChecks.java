@@ -1,0 +1,119 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.group.consumer.MembershipDecisions;
+import io.gokafka.broker.feature.group.consumer.StaticMembers;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.Member;
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * Who may store and read a group's offsets. A refusal is a {@link RequestException}.
+ *
+ * @param classic knows who belongs to a classic group
+ */
+record CommitChecks(ClassicCoordinator classic) {
+    /** A member of the group as it is now, or, while it has none, anybody who does not claim to be one. */
+    void checkCommit(Group group, Optional<CommitOffsets.Member> by, Collection<TopicPartition> partitions) {
+        if (!group.members().isEmpty()) {
+            CommitOffsets.Member member = by.orElseThrow(() -> notEmpty(group));
+            checkEpoch(group, member, partitions);
+        } else if (classic.current(group).isPresent()) {
+            classic.checkCommit(group, by, false);
+        } else {
+            checkNobody(group, by);
+        }
+    }
+
+    /**
+     * As {@link #checkCommit}, except that a request without a member may commit though the group has members: older clients do not send it (KIP-447).
+     * An outdated instance is refused by the epoch of its producer.
+     */
+    void checkInTransaction(Group group, Optional<CommitOffsets.Member> by, Collection<TopicPartition> partitions) {
+        if (by.isEmpty()) {
+            return;
+        }
+        if (group.members().isEmpty() && classic.current(group).isPresent()) {
+            classic.checkCommit(group, by, true);
+        } else {
+            checkCommit(group, by, partitions);
+        }
+    }
+
+    /** Anybody, but one that claims to be a member has to be one, and up to date. */
+    static void checkFetch(Group group, Optional<CommitOffsets.Member> by) {
+        if (by.isEmpty() || group.classic().isPresent()) {
+            return;
+        }
+        CommitOffsets.Member claimed = by.get();
+        Member member = member(group, claimed);
+        if (claimed.epoch() != member.epoch()) {
+            throw outdated(group, claimed, member);
+        }
+    }
+
+    /** Throws {@code GROUP_NOT_EMPTY} when the group has members, of whichever protocol. */
+    void checkNoMembers(Group group) {
+        if (hasMembers(group)) {
+            throw notEmpty(group);
+        }
+    }
+
+    /** Whether the group has members, of whichever protocol, be they stored or not yet. */
+    boolean hasMembers(Group group) {
+        return !group.members().isEmpty()
+                || classic.current(group).filter(g -> !g.members().isEmpty()).isPresent();
+    }
+
+    /**
+     * The member's epoch may advance while a commit is on its way. So an older epoch is accepted for partitions that the member has held
+     * since that epoch (KIP-1251). A partition that was assigned later may have newer offsets of another member.
+     */
+    private static void checkEpoch(Group group, CommitOffsets.Member by, Collection<TopicPartition> partitions) {
+        Member member = member(group, by);
+        boolean late = by.epoch() > 0
+                && by.epoch() < member.epoch()
+                && partitions.stream().allMatch(p -> group.hasHeldSince(by.id(), p, by.epoch()));
+        if (by.epoch() != member.epoch() && !late) {
+            throw outdated(group, by, member);
+        }
+    }
+
+    private static Member member(Group group, CommitOffsets.Member by) {
+        by.instanceId()
+                .filter(name -> group.memberIdOf(name).isPresent())
+                .ifPresent(name -> StaticMembers.checkNotFenced(group, name, by.id()));
+        return group.member(by.id()).orElseThrow(() -> MembershipDecisions.unknown(group, by.id()));
+    }
+
+    private static RequestException outdated(Group group, CommitOffsets.Member by, Member member) {
+        if (member.classic().isPresent()) {
+            return new RequestException(
+                    ErrorCode.ILLEGAL_GENERATION,
+                    "generation " + by.epoch() + " of member " + by.id() + " of group " + group.name()
+                            + " is out of date, the current one is " + member.epoch() + ": join again");
+        }
+        return new RequestException(
+                ErrorCode.STALE_MEMBER_EPOCH,
+                "epoch " + by.epoch() + " of member " + by.id() + " of group " + group.name()
+                        + " is not the current one, which is " + member.epoch() + ": take it from the next heartbeat");
+    }
+
+    /** Java's client still names the id of a member that has left, or was too slow, but no epoch: as in Apache Kafka it is anybody then. */
+    private static void checkNobody(Group group, Optional<CommitOffsets.Member> by) {
+        by.filter(member -> member.epoch() >= 0).ifPresent(member -> {
+            throw MembershipDecisions.unknown(group, member.id());
+        });
+    }
+
+    private RequestException notEmpty(Group group) {
+        int count = group.members().size()
+                + classic.current(group).map(g -> g.members().size()).orElse(0);
+        return new RequestException(
+                ErrorCode.GROUP_NOT_EMPTY, "group " + group.name() + " has " + count + " members: stop them first");
+    }
+}

@@ -1,0 +1,95 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.ClassicHeartbeat;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DeleteGroup;
+import io.gokafka.api.request.DeleteOffsets;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.JoinGroup;
+import io.gokafka.api.request.LeaveGroup;
+import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.SyncGroup;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.request.BlockingHandler;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.request.TopicCreation;
+import java.util.Map;
+
+/** The handlers of consumer groups: they find the group's coordinator and pass on. */
+public final class GroupHandlers {
+    private static final CreateTopic OFFSETS_TOPIC =
+            new CreateTopic(TopicNames.CONSUMER_OFFSETS, 0, 0, Map.of(), false);
+
+    private final ClusterMetadata metadata;
+    private final CoordinatorRuntime<GroupCoordinator> coordinators;
+    private final TopicCreation creation;
+
+    public GroupHandlers(
+            ClusterMetadata metadata, CoordinatorRuntime<GroupCoordinator> coordinators, TopicCreation creation) {
+        this.metadata = metadata;
+        this.coordinators = coordinators;
+        this.creation = creation;
+    }
+
+    public void addTo(RequestRouter router) {
+        router.add(FindCoordinator.class, (BlockingHandler<FindCoordinator, FindCoordinator.Result>) this::find);
+        router.add(
+                GroupHeartbeat.class,
+                (GroupHeartbeat r, RequestContext c) -> coordinator(r.group()).heartbeat(r, c));
+        router.add(
+                CommitOffsets.class,
+                (CommitOffsets r, RequestContext c) -> coordinator(r.group()).commit(r));
+        router.add(
+                FetchOffsets.class,
+                (FetchOffsets r, RequestContext c) -> coordinator(r.group()).fetch(r));
+        router.add(
+                DescribeGroup.class,
+                (DescribeGroup r, RequestContext c) -> coordinator(r.group()).describe(r));
+        router.add(
+                DeleteGroup.class,
+                (DeleteGroup r, RequestContext c) -> coordinator(r.group()).delete(r));
+        router.add(
+                DeleteOffsets.class,
+                (DeleteOffsets r, RequestContext c) -> coordinator(r.group()).deleteOffsets(r));
+        router.add(ListGroups.class, (BlockingHandler<ListGroups, ListGroups.Result>) this::list);
+        addClassicTo(router);
+    }
+
+    private void addClassicTo(RequestRouter router) {
+        router.add(
+                JoinGroup.class,
+                (JoinGroup r, RequestContext c) -> coordinator(r.group()).join(r, c));
+        router.add(
+                SyncGroup.class,
+                (SyncGroup r, RequestContext c) -> coordinator(r.group()).sync(r));
+        router.add(
+                ClassicHeartbeat.class,
+                (ClassicHeartbeat r, RequestContext c) -> coordinator(r.group()).classicHeartbeat(r));
+        router.add(
+                LeaveGroup.class,
+                (LeaveGroup r, RequestContext c) -> coordinator(r.group()).leave(r, c));
+    }
+
+    private FindCoordinator.Result find(FindCoordinator request, RequestContext context) throws InterruptedException {
+        if (metadata.image().topic(TopicNames.CONSUMER_OFFSETS).isEmpty()) {
+            creation.ensureOffsetsTopic(OFFSETS_TOPIC, context);
+        }
+        return new FindCoordinator.Result(coordinators.locate(request.group()));
+    }
+
+    private ListGroups.Result list(ListGroups request, RequestContext context) {
+        return new ListGroups.Result(
+                coordinators.listAll(coordinator -> coordinator.list().thenApply(ListGroups.Result::groups)));
+    }
+
+    private GroupCoordinator coordinator(String group) {
+        return coordinators.require(group);
+    }
+}

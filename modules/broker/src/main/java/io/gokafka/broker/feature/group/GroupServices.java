@@ -1,0 +1,45 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicNames;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.coordinator.CoordinatorType;
+import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.state.GroupsState;
+import io.gokafka.broker.partition.TransactionCheck;
+import io.gokafka.broker.state.FeatureLevel;
+import java.util.function.Supplier;
+
+/**
+ * What group coordinators need of their broker.
+ *
+ * @param settings how groups are coordinated
+ * @param topics the cluster's topics
+ * @param clock the time
+ * @param level what may be written into the log of groups
+ * @param transactions asks the coordinators of transactions
+ */
+public record GroupServices(
+        GroupSettings settings,
+        TopicView topics,
+        CoordinatorClock clock,
+        Supplier<FeatureLevel> level,
+        TransactionCheck transactions) {
+    /** The group coordinator, for a {@link CoordinatorRuntime}. */
+    public CoordinatorType<GroupsState, GroupCoordinator> coordinatorType() {
+        return new CoordinatorType<>(
+                "groups",
+                "group",
+                TopicNames.CONSUMER_OFFSETS,
+                GroupCoordinator.class,
+                clock.wall(),
+                () -> new GroupsState(level),
+                context -> new GroupCoordinator(
+                        context.operations(),
+                        topics,
+                        settings,
+                        clock,
+                        new Transactions(context.partition(), transactions, level)));
+    }
+}

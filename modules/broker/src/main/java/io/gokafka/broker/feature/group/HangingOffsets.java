@@ -1,0 +1,167 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.feature.group.WaitingOffsets.Transaction;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Ends offsets that wait for a marker which will never come. Earlier versions could acknowledge a marker without applying it, and a
+ * coordinator can lose its state. Consumers that ask for stable offsets would wait for ever.
+ *
+ * <p>The offsets take effect only if their coordinator says that their transaction was committed.
+ *
+ * <p>Threading: for one thread; blocks.
+ */
+public final class HangingOffsets {
+
+    private static final System.Logger LOG = System.getLogger(HangingOffsets.class.getName());
+
+    /** The first question comes soon, because a coordinator forgets an outcome when the producer goes on. */
+    private static final Duration FIRST_QUESTION = Duration.ofSeconds(5);
+
+    /** A question makes all brokers list their producers. */
+    private static final Duration NEXT_QUESTION = Duration.ofSeconds(30);
+
+    /** What the coordinators know of a transaction. */
+    public enum Fate {
+        /** A coordinator may still send the marker. */
+        OPEN,
+        /** It was committed, and no marker will come. */
+        COMMITTED,
+        /** It was aborted, and no marker will come. */
+        ABORTED,
+        /** No coordinator knows the outcome, and no marker will come. */
+        FORGOTTEN
+    }
+
+    /** Asks the coordinators of transactions. */
+    public interface Coordinators {
+
+        /**
+         * The fates of transactions that had begun before this call.
+         *
+         * @param transactions each with the partitions of {@code __consumer_offsets} that wait for it
+         * @return empty when not every coordinator has answered
+         */
+        Optional<Map<Transaction, Fate>> fates(Map<Transaction, Set<TopicPartition>> transactions)
+                throws InterruptedException;
+    }
+
+    private record Found(GroupCoordinator coordinator, WaitingOffsets waiting) {
+        Transaction transaction() {
+            return waiting.transaction();
+        }
+    }
+
+    private final CoordinatorRuntime<GroupCoordinator> groups;
+    private final Coordinators coordinators;
+    private final LongSupplier nanos;
+
+    /** When to ask about each transaction, on the steady clock. */
+    private final Map<Transaction, Long> due = new HashMap<>();
+
+    /**
+     * Looks at the partitions of {@code __consumer_offsets} that this broker leads.
+     *
+     * @param nanos a steady clock
+     */
+    public HangingOffsets(CoordinatorRuntime<GroupCoordinator> groups, Coordinators coordinators, LongSupplier nanos) {
+        this.groups = groups;
+        this.coordinators = coordinators;
+        this.nanos = nanos;
+    }
+
+    /** Looks once. Asks nobody unless offsets have waited since an earlier look. */
+    public void look() throws InterruptedException {
+        List<Found> late = late(find());
+        if (late.isEmpty()) {
+            return;
+        }
+        Map<Transaction, Set<TopicPartition>> asked = new HashMap<>();
+        late.forEach(found ->
+                asked.computeIfAbsent(found.transaction(), _ -> new HashSet<>()).add(found.coordinator.partition()));
+        long next = nanos.getAsLong() + NEXT_QUESTION.toNanos();
+        asked.keySet().forEach(transaction -> due.put(transaction, next));
+        Map<Transaction, Fate> fates = coordinators.fates(asked).orElse(Map.of());
+        for (Found found : late) {
+            Fate fate = fates.getOrDefault(found.transaction(), Fate.OPEN);
+            if (fate != Fate.OPEN) {
+                end(found, fate);
+            }
+        }
+    }
+
+    private List<Found> find() throws InterruptedException {
+        List<Found> all = new ArrayList<>();
+        for (GroupCoordinator coordinator : groups.leading()) {
+            waitingIn(coordinator).forEach(waiting -> all.add(new Found(coordinator, waiting)));
+        }
+        return all;
+    }
+
+    private static List<WaitingOffsets> waitingIn(GroupCoordinator coordinator) throws InterruptedException {
+        try {
+            return coordinator.waitingOffsets().get();
+        } catch (ExecutionException e) {
+            return List.of(); // the replica is closed or overloaded; nothing is done with it in this look
+        }
+    }
+
+    private List<Found> late(List<Found> all) {
+        long now = nanos.getAsLong();
+        due.keySet().retainAll(all.stream().map(Found::transaction).collect(Collectors.toSet()));
+        return all.stream()
+                .filter(found ->
+                        now - due.computeIfAbsent(found.transaction(), _ -> now + FIRST_QUESTION.toNanos()) >= 0)
+                .toList();
+    }
+
+    /** The marker has the transaction's number, so it cannot end a later transaction, and changes nothing after the real marker. */
+    private static void end(Found found, Fate fate) throws InterruptedException {
+        Transaction transaction = found.transaction();
+        if (waitingIn(found.coordinator).stream()
+                .noneMatch(now -> now.transaction().equals(transaction))) {
+            return; // the real marker came while the coordinators were asked
+        }
+        TransactionMarker marker = new TransactionMarker(
+                transaction.producerId(), transaction.producerEpoch(), fate == Fate.COMMITTED, 0, transaction.number());
+        try {
+            found.coordinator.endTransaction(marker).get();
+            report(found, fate);
+        } catch (ExecutionException e) {
+            LOG.log(
+                    Level.DEBUG,
+                    "{0}: hanging offsets are not ended yet: {1}",
+                    found.coordinator.partition(),
+                    e.getCause());
+        }
+    }
+
+    private static void report(Found found, Fate fate) {
+        if (fate == Fate.FORGOTTEN) {
+            for (WaitingOffsets.Offset each : found.waiting.offsets()) {
+                LOG.log(Level.WARNING, WaitingOffsets.dropped(each.group(), each.partition(), each.offset()));
+            }
+        } else {
+            LOG.log(
+                    Level.INFO,
+                    "{0}: offsets of producer {1} had missed the end of their transaction, and are {2} now",
+                    found.coordinator.partition(),
+                    Long.toString(found.transaction().producerId()),
+                    fate == Fate.COMMITTED ? "committed" : "aborted");
+        }
+    }
+}

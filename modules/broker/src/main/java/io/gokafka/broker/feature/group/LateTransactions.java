@@ -1,0 +1,93 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupsState;
+import io.gokafka.broker.feature.group.state.PendingOffset;
+import io.gokafka.broker.text.Printable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells operators of offsets that wait long for the end of a transaction. Until it ends, consumers of the group that ask for stable offsets get none,
+ * and do not begin to read.
+ *
+ * <p>Belongs to the state's thread.
+ */
+final class LateTransactions {
+    private static final System.Logger LOG = System.getLogger(LateTransactions.class.getName());
+
+    /** The timeout that clients give a transaction by default. */
+    static final Duration LATE = Duration.ofMinutes(1);
+
+    /** The most groups that are named at once. */
+    private static final int NAMED = 10;
+
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    private final CoordinatorClock clock;
+    private long due;
+
+    LateTransactions(CoordinatorClock clock) {
+        this.clock = clock;
+        this.due = clock.deadline(Duration.ZERO);
+    }
+
+    /** Logs what is late, once a minute however often it is called. */
+    void report(GroupsState state) {
+        if (!clock.isPast(due)) {
+            return;
+        }
+        due = clock.deadline(INTERVAL);
+        long now = clock.millis();
+        List<String> messages = state.groupsWaiting().stream()
+                .flatMap(name -> message(state.group(name), now).stream())
+                .limit(NAMED)
+                .toList();
+        for (String message : messages) {
+            LOG.log(System.Logger.Level.WARNING, message);
+        }
+    }
+
+    /** Logs the offsets that a marker drops because they belong to an earlier transaction of its producer. */
+    static void reportDropped(Group group, TransactionMarker marker) {
+        long own = OffsetDecisions.transactionOf(group, marker);
+        group.pending().of(marker.producerId()).forEach((partition, pending) -> {
+            if (pending.transaction() < own) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        WaitingOffsets.dropped(
+                                group.name(),
+                                partition,
+                                pending.offset().offset().offset()));
+            }
+        });
+    }
+
+    private static Optional<String> message(Group group, long now) {
+        return group.pending().partitions().stream()
+                .filter(partition -> since(oldest(group, partition)) + LATE.toMillis() <= now)
+                .findFirst()
+                .map(partition -> message(group, partition));
+    }
+
+    private static PendingOffset oldest(Group group, TopicPartition partition) {
+        return group.pending().of(partition).getFirst();
+    }
+
+    private static long since(PendingOffset pending) {
+        return pending.offset().offset().commitTime();
+    }
+
+    private static String message(Group group, TopicPartition partition) {
+        PendingOffset late = oldest(group, partition);
+        return "group " + Printable.text(group.name()) + ": consumers cannot go on with " + partition
+                + " yet: its offset has waited since " + Instant.ofEpochMilli(since(late))
+                + " for the end of a transaction of producer " + late.producerId() + " (epoch " + late.producerEpoch()
+                + "). See: gokafka transactions list";
+    }
+}

@@ -1,0 +1,147 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.DeleteOffsets;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.group.assign.Assignors;
+import io.gokafka.broker.feature.group.topics.TopicPattern;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * What a request may say, whatever the state: each check throws a {@link RequestException} that says what is allowed.
+ */
+final class Limits {
+    /** The longest name of a group and of a member, in bytes of UTF-8: the longest that Kafka's protocol can carry. */
+    static final int MAX_NAME = Short.MAX_VALUE;
+
+    /** The most offsets of one commit. */
+    static final int MAX_OFFSETS = 10_000;
+
+    /** The most bytes that a {@code char} takes in UTF-8. */
+    private static final int MAX_CHARACTER = 3;
+
+    private Limits() {}
+
+    /** The group of a member. */
+    static void checkGroup(String group) {
+        nameProblem("group name", group).ifPresent(problem -> {
+            throw new RequestException(ErrorCode.INVALID_GROUP, problem);
+        });
+    }
+
+    /** A group that may be without members: as in Apache Kafka offsets may be kept for one without a name. */
+    static void checkSimpleGroup(String group) {
+        if (!group.isEmpty()) {
+            checkGroup(group);
+        }
+    }
+
+    static void check(GroupHeartbeat request) {
+        checkGroup(request.group());
+        nameProblem("member id", request.memberId()).ifPresent(problem -> {
+            throw invalid(problem);
+        });
+        if (request.memberEpoch() < GroupHeartbeat.LEAVE_FOR_A_MOMENT) {
+            throw invalid("member epoch is " + request.memberEpoch()
+                    + ": allowed are -2 and -1 to leave, 0 to join, or more");
+        }
+        check(request.extras());
+        if (request.memberEpoch() == GroupHeartbeat.LEAVE_FOR_A_MOMENT
+                && request.extras().instanceId().isEmpty()) {
+            throw invalid("only a static member can leave for a moment: one that names its instance id");
+        }
+        request.topics()
+                .ifPresent(topics -> topics.forEach(Limits::checkTopic)); // Decider bounds what is stored of them
+        if (request.memberEpoch() == GroupHeartbeat.JOIN) {
+            checkJoin(request);
+        }
+    }
+
+    static void check(CommitOffsets request) {
+        checkSimpleGroup(request.group());
+        request.member()
+                .ifPresent(member -> nameProblem("member id", member.id()).ifPresent(problem -> {
+                    throw invalid(problem);
+                }));
+        if (request.offsets().size() > MAX_OFFSETS) {
+            throw invalid("commit of " + request.offsets().size() + " offsets: at most " + MAX_OFFSETS
+                    + " are allowed; split it");
+        }
+        request.offsets().forEach(Limits::checkOffset);
+    }
+
+    static void check(DeleteOffsets request) {
+        checkGroup(request.group());
+        if (request.partitions().size() > MAX_OFFSETS) {
+            throw invalid("removal of " + request.partitions().size() + " offsets: at most " + MAX_OFFSETS
+                    + " are allowed; split it");
+        }
+    }
+
+    private static void check(GroupHeartbeat.Extras extras) {
+        extras.instanceId().flatMap(id -> nameProblem("instance id", id)).ifPresent(problem -> {
+            throw invalid(problem);
+        });
+        extras.assignor().filter(name -> !Assignors.isKnown(name)).ifPresent(name -> {
+            throw new RequestException(
+                    ErrorCode.UNSUPPORTED_ASSIGNOR, "there is no assignor " + name + ": take uniform or range");
+        });
+        extras.topicPattern().ifPresent(TopicPattern::compile);
+    }
+
+    private static void checkJoin(GroupHeartbeat request) {
+        boolean wants =
+                request.topics().isPresent() || request.extras().topicPattern().isPresent();
+        if (!wants || request.owned().isEmpty()) {
+            throw invalid("a member that joins must say which topics it wants and which partitions it has");
+        }
+        if (!request.rebalanceTimeout().isPositive()) {
+            throw invalid("rebalance timeout is " + request.rebalanceTimeout().toMillis() + " ms: it must be above 0");
+        }
+    }
+
+    private static void checkTopic(String topic) {
+        TopicNames.problem(topic).ifPresent(problem -> {
+            throw new RequestException(ErrorCode.INVALID_TOPIC, problem);
+        });
+    }
+
+    private static void checkOffset(TopicPartition partition, CommittedOffset offset) {
+        checkTopic(partition.topic());
+        if (partition.partition() < 0 || offset.offset() < CommittedOffset.LOWEST) {
+            throw invalid("offset " + offset.offset() + " of " + partition
+                    + ": a partition is 0 or more, an offset as well, or -1 (the end) or -2 (the beginning)");
+        }
+        if (offset.metadata().length() > CommittedOffset.MAX_METADATA) {
+            throw new RequestException(
+                    ErrorCode.OFFSET_METADATA_TOO_LARGE,
+                    "metadata of " + partition + " is " + offset.metadata().length() + " characters long: at most "
+                            + CommittedOffset.MAX_METADATA + " are allowed");
+        }
+    }
+
+    private static Optional<String> nameProblem(String what, String name) {
+        if (name.isEmpty()) {
+            return Optional.of(what + " is empty: give it 1 to " + MAX_NAME + " bytes");
+        }
+        int bytes = name.length() <= MAX_NAME / MAX_CHARACTER ? 0 : name.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > MAX_NAME) {
+            return Optional.of(what + " is " + bytes + " bytes long: at most " + MAX_NAME + " are allowed");
+        }
+        if (name.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+            // It would be stored as another character, and two names would become one.
+            return Optional.of(what + " is not valid Unicode: it has half a character");
+        }
+        return Optional.empty();
+    }
+
+    private static RequestException invalid(String message) {
+        return new RequestException(ErrorCode.INVALID_REQUEST, message);
+    }
+}

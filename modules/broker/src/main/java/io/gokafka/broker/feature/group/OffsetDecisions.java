@@ -1,0 +1,249 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.coordinator.TopicMark;
+import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.state.ChangeSize;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupHeader;
+import io.gokafka.broker.feature.group.state.GroupRecord;
+import io.gokafka.broker.feature.group.state.Outcome;
+import io.gokafka.broker.feature.group.state.PendingOffset;
+import io.gokafka.broker.feature.group.state.StoredOffset;
+import io.gokafka.broker.feature.group.topics.Topics;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * How far a group has read: functions of the group's state and the request. A refusal is a {@link RequestException}.
+ */
+record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks checks) {
+    /** The most offsets removed in one decision. */
+    static final int CHUNK = 1_000;
+
+    /** An upper bound of what the removal of an offset takes beside its group's name, with the longest name of a topic. */
+    private static final int REMOVAL_BYTES = 300;
+
+    Outcome<CommitOffsets.Result> commit(Group group, CommitOffsets request, long now) {
+        checks.checkCommit(group, request.member(), request.offsets().keySet());
+        return store(
+                group,
+                request,
+                now,
+                (partition, offset) -> new GroupRecord.Offset(group.name(), partition, Optional.of(offset)));
+    }
+
+    /** The same for offsets that wait for the end of a transaction, of which this is the number. The answer is never empty. */
+    Outcome<Optional<CommitOffsets.Result>> commit(
+            Group group, CommitOffsets request, long now, ProducerIdentity producer, long transaction) {
+        checks.checkInTransaction(group, request.member(), request.offsets().keySet());
+        checkRoomToWait(group, producer.id(), request.offsets().keySet());
+        Outcome<CommitOffsets.Result> stored = store(
+                group,
+                request,
+                now,
+                (partition, offset) -> new GroupRecord.Pending(
+                        group.name(),
+                        partition,
+                        new PendingOffset(producer.id(), producer.epoch(), transaction, offset)));
+        return new Outcome<>(stored.changes(), Optional.of(stored.answer()));
+    }
+
+    /**
+     * The end of a transaction; the answer is whether offsets of the group have waited for it.
+     *
+     * <p>A commit makes only the offsets of its own transaction valid. In replay an end covers the producer's earlier transactions too, and
+     * all versions must replay alike. So an abort of the earlier transactions is written first, if they have left offsets.
+     */
+    static Outcome<Boolean> end(Group group, TransactionMarker marker) {
+        GroupRecord.End end = endOf(group, marker, marker.number(), marker.commits());
+        if (!group.pending().isEndedBy(end)) {
+            return Outcome.unchanged(false);
+        }
+        long own = transactionOf(group, marker);
+        GroupRecord.End earlier = endOf(group, marker, own - 1, false);
+        boolean hasLeftovers = marker.commits() && own > 1 && group.pending().isEndedBy(earlier);
+        return new Outcome<>(hasLeftovers ? List.of(earlier, end) : List.of(end), true);
+    }
+
+    /** The number of the transaction that a marker ends. A marker without a number ends the producer's latest transaction. */
+    static long transactionOf(Group group, TransactionMarker marker) {
+        return marker.number() != 0
+                ? marker.number()
+                : group.pending().of(marker.producerId()).values().stream()
+                        .mapToLong(PendingOffset::transaction)
+                        .max()
+                        .orElse(0);
+    }
+
+    private static GroupRecord.End endOf(Group group, TransactionMarker marker, long transaction, boolean commits) {
+        return new GroupRecord.End(group.name(), marker.producerId(), marker.producerEpoch(), transaction, commits);
+    }
+
+    private Outcome<CommitOffsets.Result> store(
+            Group group,
+            CommitOffsets request,
+            long now,
+            BiFunction<TopicPartition, StoredOffset, GroupRecord> record) {
+        checkRoom(group, request.offsets().keySet());
+        List<GroupRecord> changes = new ArrayList<>();
+        Map<TopicPartition, Failure> failures = new HashMap<>();
+        request.offsets().forEach((partition, offset) -> {
+            try {
+                changes.add(record.apply(partition, stored(group, partition, offset, now)));
+            } catch (RequestException e) {
+                failures.put(partition, e.failure());
+            }
+        });
+        if (changes.isEmpty() && !failures.isEmpty()) {
+            throw failures.values().iterator().next().toException();
+        }
+        return new Outcome<>(changes, new CommitOffsets.Result(failures));
+    }
+
+    private StoredOffset stored(Group group, TopicPartition partition, CommittedOffset offset, long now) {
+        TopicMark topic = topicOf(group, partition);
+        CommittedOffset committed = new CommittedOffset(offset.offset(), offset.metadata(), now, offset.term());
+        return new StoredOffset(committed, Optional.of(topic));
+    }
+
+    /** Offsets of a topic that was deleted are none, whether they are removed yet or not. */
+    FetchOffsets.Result fetch(Group group, FetchOffsets request) {
+        CommitChecks.checkFetch(group, request.member());
+        Map<TopicPartition, CommittedOffset> found = new HashMap<>();
+        Set<TopicPartition> unstable = new HashSet<>();
+        for (TopicPartition partition : request.partitions().orElseGet(() -> List.copyOf(group.partitions()))) {
+            if (request.stable() && isAboutToChange(group, partition)) {
+                unstable.add(partition);
+                continue;
+            }
+            StoredOffset stored = group.offsets().get(partition);
+            if (stored != null && !topics.isGone(stored)) {
+                found.put(partition, stored.offset());
+            }
+        }
+        return new FetchOffsets.Result(found, unstable);
+    }
+
+    private boolean isAboutToChange(Group group, TopicPartition partition) {
+        return group.pending().of(partition).stream().anyMatch(pending -> !topics.isGone(pending.offset()));
+    }
+
+    /** Removes a part of a group; the answer is whether it was the last. */
+    Outcome<Boolean> delete(Group group) {
+        if (group.isVoid()) {
+            throw new RequestException(ErrorCode.UNKNOWN_GROUP, "there is no group " + group.name());
+        }
+        checks.checkNoMembers(group);
+        return removal(group, List.copyOf(group.partitions()));
+    }
+
+    /** Removes some offsets, and the group if nothing else is left of it; the answer is whether these were all. */
+    static Outcome<Boolean> removal(Group group, List<TopicPartition> partitions) {
+        List<GroupRecord> changes = new ArrayList<>();
+        int chunk = chunk(group.name());
+        partitions.stream()
+                .limit(chunk)
+                .forEach(p -> changes.add(new GroupRecord.Offset(group.name(), p, Optional.empty())));
+        if (changes.size() == group.partitions().size()) {
+            changes.addAll(removalOfEmpty(group));
+        }
+        return new Outcome<>(changes, partitions.size() <= chunk);
+    }
+
+    /** As many as can be stored at once: each record has the group's name, which may be long. */
+    private static int chunk(String group) {
+        int name = group.getBytes(StandardCharsets.UTF_8).length;
+        return Math.min(CHUNK, ChangeSize.MAX / 2 / (name + REMOVAL_BYTES));
+    }
+
+    /** A group without members and offsets is none. */
+    static List<GroupRecord> removalOfEmpty(Group group) {
+        List<GroupRecord> changes = new ArrayList<>();
+        if (group.members().isEmpty() && !group.header().equals(GroupHeader.NONE)) {
+            changes.add(new GroupRecord.Header(group.name(), Optional.empty()));
+        }
+        if (group.classic().filter(g -> g.members().isEmpty()).isPresent()) {
+            changes.add(new GroupRecord.Classic(group.name(), Optional.empty()));
+        }
+        return changes;
+    }
+
+    private void checkRoom(Group group, Set<TopicPartition> partitions) {
+        int most = settings.bounds().offsets();
+        long more = partitions.stream()
+                .filter(p -> !group.offsets().containsKey(p) && !group.pending().has(p))
+                .count();
+        long known = more == 0 ? 0 : group.partitions().size();
+        if (more > 0 && known + more > most) {
+            throw tooMany(group, "would have offsets of " + (known + more) + " partitions", most);
+        }
+    }
+
+    /** Several producers may have offsets of the same partition that wait. */
+    private void checkRoomToWait(Group group, long producerId, Set<TopicPartition> partitions) {
+        int most = settings.bounds().offsets();
+        long more = partitions.stream()
+                .filter(p -> !group.pending().has(producerId, p))
+                .count();
+        if (more > 0 && group.pending().size() + more > most) {
+            throw tooMany(
+                    group,
+                    "would have " + (group.pending().size() + more) + " offsets that wait for the end of transactions",
+                    most);
+        }
+    }
+
+    private static RequestException tooMany(Group group, String what, int most) {
+        return new RequestException(
+                ErrorCode.INVALID_REQUEST,
+                "group " + group.name() + " " + what + ": at most " + most + " are allowed (group-max-offsets)");
+    }
+
+    /**
+     * The topic that is meant by a name. When the last commit came from a broker that knew more of the metadata, the
+     * topic that it noted is the newer one: this broker has yet to hear of it.
+     */
+    private TopicMark topicOf(Group group, TopicPartition partition) {
+        TopicMark known = present(partition);
+        return Stream.concat(
+                        Stream.ofNullable(group.offsets().get(partition)),
+                        group.pending().of(partition).stream().map(PendingOffset::offset))
+                .flatMap(stored -> stored.topic().stream())
+                .filter(noted -> noted.index() > known.index())
+                .max(Comparator.comparingLong(TopicMark::index))
+                .orElse(known);
+    }
+
+    private TopicMark present(TopicPartition partition) {
+        OptionalInt count = topics.partitionCount(partition.topic());
+        Optional<TopicMark> topic = topics.mark(partition.topic());
+        if (count.isEmpty() || topic.isEmpty()) {
+            throw new RequestException(ErrorCode.UNKNOWN_TOPIC, "there is no topic " + partition.topic());
+        }
+        if (partition.partition() >= count.getAsInt()) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_PARTITION,
+                    "topic " + partition.topic() + " has " + count.getAsInt() + " partitions, not " + partition);
+        }
+        return topic.get();
+    }
+}

@@ -1,0 +1,48 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.request.JoinGroup;
+import io.gokafka.api.request.LeaveGroup;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.broker.text.Printable;
+import java.lang.System.Logger.Level;
+
+/** Logs why members join and leave, where they say so (KIP-800). */
+final class Reasons {
+    private static final System.Logger LOG = System.getLogger(Reasons.class.getName());
+
+    private Reasons() {}
+
+    /** A member joins, perhaps again. */
+    static void joins(JoinGroup request, RequestContext caller) {
+        if (!request.reason().isBlank()) {
+            LOG.log(
+                    Level.INFO,
+                    "group {0}: member {1} at {2} joins: {3}",
+                    Printable.text(request.group()),
+                    Printable.text(
+                            request.memberId().isEmpty()
+                                    ? request.instanceId().orElse(caller.clientId())
+                                    : request.memberId()),
+                    Printable.text(caller.remote()),
+                    Printable.text(request.reason()));
+        }
+    }
+
+    /** Members have left, or an operator has removed them. */
+    static void left(LeaveGroup request, LeaveGroup.Result result, RequestContext caller) {
+        for (int i = 0; i < request.members().size(); i++) {
+            LeaveGroup.Member member = request.members().get(i);
+            if (!member.reason().isBlank() && result.failures().get(i).isEmpty()) {
+                LOG.log(
+                        Level.INFO,
+                        "group {0}: member {1} has left, as {2} at {3} asked for: {4}",
+                        Printable.text(request.group()),
+                        Printable.text(
+                                member.id().isEmpty() ? member.instanceId().orElse("") : member.id()),
+                        Printable.text(caller.clientId().isEmpty() ? "a client" : caller.clientId()),
+                        Printable.text(caller.remote()),
+                        Printable.text(member.reason()));
+            }
+        }
+    }
+}

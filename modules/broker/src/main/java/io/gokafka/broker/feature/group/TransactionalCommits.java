@@ -1,0 +1,149 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.feature.group.Permissions.Permission;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupsState;
+import io.gokafka.broker.feature.group.state.Outcome;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.StateOperations;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Offsets that take effect with a transaction (KIP-98, KIP-447). They are stored once the transaction's coordinator has said that this partition
+ * belongs to it: so there will be a marker, which makes them valid or drops them.
+ *
+ * <p>Threading: safe for use by several threads; nothing blocks.
+ */
+final class TransactionalCommits {
+    /** How often a coordinator is asked for one commit: again when a transaction of the producer has ended meanwhile. */
+    private static final int QUESTIONS = 3;
+
+    private final Decider decider;
+    private final StateOperations<GroupsState> operations;
+    private final OffsetDecisions offsets;
+    private final Transactions transactions;
+    private final CoordinatorClock clock;
+    private final Permissions permissions = new Permissions();
+
+    TransactionalCommits(Decider decider, OffsetDecisions offsets, Transactions transactions, CoordinatorClock clock) {
+        this.decider = decider;
+        this.operations = decider.operations();
+        this.offsets = offsets;
+        this.transactions = transactions;
+        this.clock = clock;
+    }
+
+    /**
+     * Stores offsets that wait for the transaction's end. Fails as {@link GroupCoordinator#commit} and as the coordinator of the transaction does, and
+     * throws {@code UNSUPPORTED} when a broker of the cluster knows no transactions.
+     */
+    CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request, CommitOffsets.InTransaction in) {
+        transactions.level().get().require(FeatureLevel.TRANSACTIONS, "offsets that are committed in transactions");
+        return commit(request, in, QUESTIONS);
+    }
+
+    private CompletableFuture<CommitOffsets.Result> commit(
+            CommitOffsets request, CommitOffsets.InTransaction in, int questions) {
+        if (!operations.isLeaderReady()) {
+            return CompletableFuture.failedFuture(notLeader());
+        }
+        if (questions == 0) {
+            return CompletableFuture.failedFuture(new RequestException(
+                    ErrorCode.CONCURRENT_TRANSACTIONS,
+                    "transactions of " + in.transaction().transactionalId() + " are being ended: try again"));
+        }
+        Permission permission = permissions.ask(in.producer().id(), request.group());
+        return ask(in).thenCompose(transaction -> decider.decide(
+                        request.group(),
+                        group -> permission.isVoid(transaction)
+                                ? Outcome.unchanged(Optional.<CommitOffsets.Result>empty())
+                                : offsets.commit(group, request, clock.millis(), in.producer(), transaction)))
+                .whenComplete((_, _) -> permissions.close(permission))
+                .thenCompose(result -> result.map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> commit(request, in, questions - 1)));
+    }
+
+    /** The client must not take a change of the transaction's coordinator for one of the group's. */
+    private CompletableFuture<Long> ask(CommitOffsets.InTransaction in) {
+        return CompletableFuture.completedFuture(in.producer())
+                .thenCompose(
+                        producer -> transactions.check().check(in.transaction(), producer, transactions.partition()))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        Troubles.cause(failure) instanceof RequestException refused && isElsewhere(refused.code())
+                                ? new RequestException(
+                                        ErrorCode.UNAVAILABLE, refused.failure().message())
+                                : failure));
+    }
+
+    private static boolean isElsewhere(ErrorCode code) {
+        return code == ErrorCode.NOT_COORDINATOR || code == ErrorCode.NOT_LEADER || code == ErrorCode.NO_LEADER;
+    }
+
+    /**
+     * Ends a transaction in all groups that have offsets which wait for it; a repetition changes nothing.
+     *
+     * @return completes when readers of the groups' offsets see it. Fails with {@code NOT_LEADER}, or {@code INDETERMINATE}: then the end may come again
+     */
+    CompletableFuture<Void> end(TransactionMarker marker) {
+        // First the commits under way, then the state: a commit that is decided meanwhile is in one of the two.
+        Set<String> underWay = permissions.end(marker.producerId(), marker.number());
+        return operations.readUnconfirmed(state -> waitingFor(marker, state)).thenCompose(waiting -> {
+            waiting.addAll(underWay);
+            return end(waiting, marker);
+        });
+    }
+
+    /** Ends the transaction in some groups, and then in all others that the confirmed state has. */
+    private CompletableFuture<Void> end(Set<String> groups, TransactionMarker marker) {
+        List<CompletableFuture<Boolean>> ends = groups.stream()
+                .map(name -> decider.decide(name, group -> end(group, marker)))
+                .toList();
+        return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
+                .thenCompose(_ -> stillWaitingFor(marker, ends.stream().anyMatch(CompletableFuture::join)))
+                .thenCompose(left -> left.isEmpty() ? CompletableFuture.completedFuture(null) : end(left, marker));
+    }
+
+    /**
+     * The groups that wait for a marker, by a state that has all that was committed before the marker came.
+     *
+     * @param hasCommitted whether a record for the marker was committed and replayed here, which confirms the state without another round
+     */
+    private CompletableFuture<Set<String>> stillWaitingFor(TransactionMarker marker, boolean hasCommitted) {
+        return hasCommitted
+                ? operations.readUnconfirmed(state -> waitingFor(marker, state))
+                : operations.readConfirmed(state -> waitingFor(marker, state));
+    }
+
+    private static Set<String> waitingFor(TransactionMarker marker, GroupsState state) {
+        return state.groupsWaitingFor(marker.producerId()).stream()
+                .filter(name -> OffsetDecisions.end(state.group(name), marker).answer())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Outcome<Boolean> end(Group group, TransactionMarker marker) {
+        Outcome<Boolean> outcome = OffsetDecisions.end(group, marker);
+        if (outcome.answer()) {
+            LateTransactions.reportDropped(group, marker);
+        }
+        return outcome;
+    }
+
+    /** Leadership came or went. */
+    void onLeadership() {
+        permissions.voidAll();
+    }
+
+    private static RequestException notLeader() {
+        return new RequestException(ErrorCode.NOT_LEADER, "this replica does not lead");
+    }
+}

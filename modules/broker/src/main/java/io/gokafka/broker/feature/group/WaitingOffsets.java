@@ -1,0 +1,62 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.broker.feature.group.state.GroupsState;
+import io.gokafka.broker.feature.group.state.PendingOffset;
+import io.gokafka.broker.text.Printable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The offsets of one partition of {@code __consumer_offsets} that wait for the end of one transaction.
+ *
+ * @param transaction the transaction
+ * @param offsets its offsets
+ */
+public record WaitingOffsets(Transaction transaction, List<Offset> offsets) {
+
+    /**
+     * A transaction.
+     *
+     * @param producerId its producer
+     * @param producerEpoch the epoch with which the producer has sent the offsets
+     * @param number a later transaction of the producer has a higher number
+     */
+    public record Transaction(long producerId, short producerEpoch, long number) {}
+
+    /** The offset of a group in a partition. */
+    public record Offset(String group, TopicPartition partition, long offset) {}
+
+    public WaitingOffsets {
+        offsets = List.copyOf(offsets);
+    }
+
+    /** All that wait in a state; for the state's thread. */
+    static List<WaitingOffsets> in(GroupsState state) {
+        Map<Transaction, List<Offset>> all = new LinkedHashMap<>();
+        for (String name : state.groupsWaiting()) {
+            var pending = state.group(name).pending();
+            for (TopicPartition partition : pending.partitions()) {
+                for (PendingOffset each : pending.of(partition)) {
+                    all.computeIfAbsent(
+                                    new Transaction(each.producerId(), each.producerEpoch(), each.transaction()),
+                                    _ -> new ArrayList<>())
+                            .add(new Offset(
+                                    name, partition, each.offset().offset().offset()));
+                }
+            }
+        }
+        return all.entrySet().stream()
+                .map(each -> new WaitingOffsets(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    /** The warning for an offset that is dropped although its transaction may have been committed. */
+    public static String dropped(String group, TopicPartition partition, long offset) {
+        return "group " + Printable.text(group) + ": offset " + offset + " of " + partition
+                + " is dropped: its transaction has ended, and no coordinator knows any more whether it was committed."
+                + " The group resumes at its last valid offset, and may read records again";
+    }
+}

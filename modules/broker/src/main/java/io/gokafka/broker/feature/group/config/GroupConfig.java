@@ -1,0 +1,167 @@
+package io.gokafka.broker.feature.group.config;
+
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.config.ConsumerTimes.Range;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The settings that a single group can have, by Kafka's names. Those of share groups and of Kafka Streams' own protocol are refused, as there
+ * are no such groups.
+ */
+public enum GroupConfig {
+    CONSUMER_ASSIGNMENT_INTERVAL(
+            "consumer.assignment.interval.ms",
+            DescribeConfig.Type.INT,
+            Optional.empty(),
+            "Taken for the sake of tools, and without effect: an assignment is made as soon as it is needed."),
+    CONSUMER_ASSIGNOR_OFFLOAD(
+            "consumer.assignor.offload.enable",
+            DescribeConfig.Type.BOOLEAN,
+            Optional.empty(),
+            "Taken for the sake of tools, and without effect: an assignment is part of its group's decision."),
+    CONSUMER_HEARTBEAT_INTERVAL(
+            "consumer.heartbeat.interval.ms",
+            DescribeConfig.Type.INT,
+            Optional.of("group-heartbeat-interval"),
+            "How often the group's members are asked for a heartbeat, in milliseconds."),
+    CONSUMER_SESSION_TIMEOUT(
+            "consumer.session.timeout.ms",
+            DescribeConfig.Type.INT,
+            Optional.of("group-session-timeout"),
+            "A member of the group that is not heard of for so many milliseconds has left.");
+
+    private static final long MOST_ASSIGNMENT_INTERVAL = 15_000;
+
+    private final String key;
+    private final DescribeConfig.Type type;
+
+    @SuppressWarnings("ImmutableEnumChecker") // of a text
+    private final Optional<String> brokerKey;
+
+    private final String documentation;
+
+    GroupConfig(String key, DescribeConfig.Type type, Optional<String> brokerKey, String documentation) {
+        this.key = key;
+        this.type = type;
+        this.brokerKey = brokerKey;
+        this.documentation = documentation;
+    }
+
+    /** Its name, that of Apache Kafka. */
+    public String key() {
+        return key;
+    }
+
+    /** What its values are. */
+    public DescribeConfig.Type type() {
+        return type;
+    }
+
+    /** The broker's setting that counts for groups which do not have this one, if there is such. */
+    public Optional<String> brokerKey() {
+        return brokerKey;
+    }
+
+    /** One or two sentences, for people. */
+    public String documentation() {
+        return documentation;
+    }
+
+    /** What groups have that are not given any other. */
+    public String usual(ConsumerTimes times) {
+        return switch (this) {
+            case CONSUMER_ASSIGNMENT_INTERVAL -> "1000";
+            case CONSUMER_ASSIGNOR_OFFLOAD -> "true";
+            case CONSUMER_HEARTBEAT_INTERVAL -> Long.toString(times.heartbeat().toMillis());
+            case CONSUMER_SESSION_TIMEOUT -> Long.toString(times.session().toMillis());
+        };
+    }
+
+    /**
+     * The setting of a name.
+     *
+     * @throws RequestException {@code INVALID_CONFIG} when there is none; it names those that there are
+     */
+    public static GroupConfig named(String key) {
+        return Arrays.stream(values())
+                .filter(setting -> setting.key.equals(key))
+                .findFirst()
+                .orElseThrow(() -> invalid("group setting '" + key + "' is not supported"
+                        + (key.startsWith("share.") ? ": there are no share groups" : "")
+                        + (key.startsWith("streams.") ? ": there are no groups of Kafka Streams' own protocol" : "")
+                        + "; allowed are "
+                        + Arrays.stream(values()).map(GroupConfig::key).collect(Collectors.joining(", "))));
+    }
+
+    /**
+     * Refuses settings of a group that are unknown or have a bad value.
+     *
+     * @throws RequestException {@code INVALID_CONFIG} that says what is allowed
+     */
+    public static void check(Map<String, String> configs, ConsumerTimes times) {
+        configs.forEach((key, value) -> named(key).check(value, times));
+        Duration session = session(configs).orElse(times.session());
+        Duration heartbeat = heartbeat(configs).orElse(times.heartbeat());
+        if (session.compareTo(heartbeat) <= 0) {
+            throw invalid("consumer.session.timeout.ms would be " + session.toMillis()
+                    + ", and consumer.heartbeat.interval.ms " + heartbeat.toMillis()
+                    + ": the first must be longer than the second");
+        }
+    }
+
+    /** The session timeout that a group has of its own. */
+    public static Optional<Duration> session(Map<String, String> configs) {
+        return CONSUMER_SESSION_TIMEOUT.time(configs);
+    }
+
+    /** The heartbeat interval that a group has of its own. */
+    public static Optional<Duration> heartbeat(Map<String, String> configs) {
+        return CONSUMER_HEARTBEAT_INTERVAL.time(configs);
+    }
+
+    private Optional<Duration> time(Map<String, String> configs) {
+        return Optional.ofNullable(configs.get(key)).map(text -> Duration.ofMillis(Long.parseLong(text.strip())));
+    }
+
+    private void check(String value, ConsumerTimes times) {
+        switch (this) {
+            case CONSUMER_ASSIGNMENT_INTERVAL ->
+                check(value, new Range(Duration.ZERO, Duration.ofMillis(MOST_ASSIGNMENT_INTERVAL)), "");
+            case CONSUMER_ASSIGNOR_OFFLOAD -> {
+                if (!value.strip().matches("(?i)true|false")) {
+                    throw bad(value, "true or false");
+                }
+            }
+            case CONSUMER_HEARTBEAT_INTERVAL ->
+                check(value, times.heartbeats(), " (group-consumer-min-heartbeat-interval and -max-)");
+            case CONSUMER_SESSION_TIMEOUT ->
+                check(value, times.sessions(), " (group-consumer-min-session-timeout and -max-)");
+        }
+    }
+
+    private void check(String value, Range allowed, String why) {
+        String bounds = allowed.least().toMillis() + " to " + allowed.most().toMillis() + " milliseconds" + why;
+        try {
+            if (!allowed.has(Duration.ofMillis(Integer.parseInt(value.strip())))) {
+                throw bad(value, bounds);
+            }
+        } catch (NumberFormatException e) {
+            throw bad(value, bounds);
+        }
+    }
+
+    private RequestException bad(String value, String allowed) {
+        return invalid("group setting '" + key + "' has the value '" + value + "': allowed is " + allowed);
+    }
+
+    private static RequestException invalid(String message) {
+        return new RequestException(ErrorCode.INVALID_CONFIG, message);
+    }
+}

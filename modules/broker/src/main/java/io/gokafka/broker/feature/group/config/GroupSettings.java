@@ -1,0 +1,125 @@
+package io.gokafka.broker.feature.group.config;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.feature.group.classic.ClassicSettings;
+import io.gokafka.broker.feature.group.migration.MigrationPolicy;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * How groups are coordinated.
+ *
+ * @param sessionTimeout a member that is not heard of for so long has left
+ * @param heartbeatInterval how often members are asked to be heard of; at most half the session timeout
+ * @param maxMembers the most members of one group
+ * @param offsetsRetention how long the offsets of a group without members are kept
+ * @param classic of groups whose members assign
+ * @param bounds what groups may take of memory
+ * @param migration whether groups may change from one protocol to the other while they have members
+ */
+public record GroupSettings(
+        Duration sessionTimeout,
+        Duration heartbeatInterval,
+        int maxMembers,
+        Duration offsetsRetention,
+        ClassicSettings classic,
+        Bounds bounds,
+        MigrationPolicy migration) {
+    /**
+     * What groups may take of memory.
+     *
+     * @param offsets the most offsets of one group
+     * @param groups the most groups of one partition of the internal topic
+     */
+    public record Bounds(int offsets, int groups) {
+        private static Bounds of(Settings settings) {
+            return new Bounds(settings.get(MAX_OFFSETS), settings.get(MAX_GROUPS));
+        }
+    }
+
+    /** With the defaults of the rest. */
+    public GroupSettings(
+            Duration sessionTimeout,
+            Duration heartbeatInterval,
+            int maxMembers,
+            Duration offsetsRetention,
+            ClassicSettings classic) {
+        this(
+                sessionTimeout,
+                heartbeatInterval,
+                maxMembers,
+                offsetsRetention,
+                classic,
+                Bounds.of(Settings.defaults()),
+                Settings.defaults().get(MIGRATION));
+    }
+
+    private static final ConfigKey<Integer> MAX_MEMBERS = ConfigKey.integer(
+            "group-max-members", 10_000, 1, 100_000, "The most members of one consumer group; one more is refused.");
+
+    private static final ConfigKey<Duration> OFFSETS_RETENTION = ConfigKey.duration(
+            "offsets-retention",
+            "7d",
+            Duration.ofMinutes(1),
+            Duration.ofDays(3650),
+            "How long a group's committed offsets are kept after its last member left; "
+                    + "without members ever, after the last commit.");
+
+    private static final ConfigKey<Integer> MAX_OFFSETS = ConfigKey.integer(
+            "group-max-offsets",
+            100_000,
+            1,
+            10_000_000,
+            "The most partitions of which one consumer group may keep offsets; a commit that would add more is refused.");
+
+    private static final ConfigKey<Integer> MAX_GROUPS = ConfigKey.integer(
+            "group-max-groups",
+            50_000,
+            1,
+            10_000_000,
+            "The most consumer groups of one partition of the internal topic of offsets; one more has to try again until"
+                    + " there is room. A group with three offsets takes some 0.9 KB of memory.");
+
+    private static final ConfigKey<MigrationPolicy> MIGRATION = ConfigKey.choice(
+            "group-migration",
+            MigrationPolicy.BIDIRECTIONAL,
+            "Whether a consumer group with members may change from the classic protocol to the consumer protocol "
+                    + "(upgrade) and back (downgrade).");
+
+    /** All keys, for the configuration reference. */
+    public static final List<ConfigKey<?>> KEYS = Stream.of(
+                    ConsumerTimes.KEYS,
+                    List.of(MAX_MEMBERS, OFFSETS_RETENTION, MAX_OFFSETS, MAX_GROUPS, MIGRATION),
+                    ClassicSettings.KEYS)
+            .<ConfigKey<?>>flatMap(List::stream)
+            .toList();
+
+    /** The most that a member may take to give up partitions; a longer wish is cut to it. */
+    public static final Duration MAX_REBALANCE_TIMEOUT = Duration.ofHours(1);
+
+    /** The defaults. */
+    public static GroupSettings defaults() {
+        return from(Settings.defaults());
+    }
+
+    /**
+     * Reads the settings.
+     *
+     * @throws ConfigException when a value is not allowed
+     */
+    public static GroupSettings from(Settings settings) {
+        ConsumerTimes times = ConsumerTimes.from(settings);
+        return new GroupSettings(
+                times.session(),
+                times.heartbeat(),
+                settings.get(MAX_MEMBERS),
+                settings.get(OFFSETS_RETENTION),
+                ClassicSettings.from(settings),
+                Bounds.of(settings),
+                settings.get(MIGRATION));
+    }
+}

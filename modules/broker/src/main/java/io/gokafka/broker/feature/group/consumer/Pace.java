@@ -1,0 +1,39 @@
+package io.gokafka.broker.feature.group.consumer;
+
+import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.feature.group.config.GroupConfig;
+import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.state.Group;
+import java.time.Duration;
+
+/**
+ * How long the members of a group may be silent, and how often they are to be heard of: as the group's own settings say, else the broker's.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+public record Pace(TopicView view, GroupSettings settings) {
+    private static final Duration ROUND = Duration.ofMillis(500);
+
+    /** Of a large group more heartbeats than 1,000 a second would keep its coordinator busy. */
+    private static final Duration A_MEMBER = Duration.ofMillis(1);
+
+    public Duration sessionTimeout(String group) {
+        return GroupConfig.session(view.configsOf(group)).orElse(settings.sessionTimeout());
+    }
+
+    public Duration heartbeatInterval(String group) {
+        return GroupConfig.heartbeat(view.configsOf(group)).orElse(settings.heartbeatInterval());
+    }
+
+    /** While partitions change hands, members come back sooner: each round of a rebalance costs one interval. */
+    public Duration rebalanceInterval(Group group) {
+        Duration usual = heartbeatInterval(group.name());
+        Duration soon = shorter(usual.dividedBy(4), ROUND);
+        Duration bearable = A_MEMBER.multipliedBy(group.members().size());
+        return shorter(usual, soon.compareTo(bearable) > 0 ? soon : bearable);
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+}

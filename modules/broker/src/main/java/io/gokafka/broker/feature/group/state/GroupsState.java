@@ -1,0 +1,196 @@
+package io.gokafka.broker.feature.group.state;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Record;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.coordinator.TopicMark;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.ReplicatedState;
+import io.gokafka.broker.state.StateRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All groups of one partition of {@code __consumer_offsets}.
+ *
+ * <p>The image is a version (1), a count, and so many records as key and value, each behind its length: what a
+ * compacted log would hold. {@code GroupRecordCodec} describes the records.
+ *
+ * <p>Threading: one thread, as {@link ReplicatedState} says; what its methods return are views, to be used by that
+ * thread.
+ */
+public final class GroupsState implements ReplicatedState {
+    private static final int IMAGE_VERSION = 1;
+
+    private final Supplier<FeatureLevel> level;
+    private final SortedMap<String, Group> groups = new TreeMap<>();
+    private final Shared<TopicPartition> partitions = new Shared<>();
+    private final Shared<Optional<TopicMark>> marks = new Shared<>();
+
+    /** Which groups have offsets that wait for the end of a transaction, by its producer. */
+    private final Map<Long, SortedSet<String>> waiting = new HashMap<>();
+
+    /** See {@link Group#excess}; of all groups. */
+    private long excess;
+
+    /** Without groups, in a cluster whose brokers know nothing of levels. */
+    public GroupsState() {
+        this(() -> FeatureLevel.BASE);
+    }
+
+    /**
+     * Without groups.
+     *
+     * @param level that of the cluster, as this broker knows it
+     */
+    public GroupsState(Supplier<FeatureLevel> level) {
+        this.level = level;
+    }
+
+    @Override
+    public FeatureLevel level() {
+        return level.get();
+    }
+
+    /** {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the record. */
+    @Override
+    public void replay(Record record) {
+        GroupRecord change;
+        try {
+            change = GroupRecordCodec.decode(present(record.key()), record.value());
+        } catch (RuntimeException e) {
+            throw new IllegalStateException("cannot read the group record at offset " + record.offset(), e);
+        }
+        apply(change);
+    }
+
+    @Override
+    public byte[] image() {
+        List<GroupRecord> records =
+                groups.values().stream().flatMap(g -> g.records().stream()).toList();
+        ByteWriter image = new ByteWriter().number(IMAGE_VERSION).number(records.size());
+        for (GroupRecord record : records) {
+            StateRecord bytes = GroupRecordCodec.encode(record);
+            image.bytes(bytes.key()).bytes(present(bytes.value()));
+        }
+        return image.toBytes();
+    }
+
+    /**
+     * {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the image; the state is as before
+     * then.
+     */
+    @Override
+    public void restore(byte[] image) {
+        List<GroupRecord> records;
+        try {
+            records = image.length == 0 ? List.of() : recordsOf(new ByteReader(image));
+        } catch (RuntimeException e) {
+            throw new IllegalStateException("cannot read the image of the groups", e);
+        }
+        groups.clear();
+        waiting.clear();
+        excess = 0;
+        records.forEach(this::apply);
+    }
+
+    /** The group, or an empty one that belongs to no state when there is no such group. */
+    public Group group(String name) {
+        Group group = groups.get(name);
+        return group == null ? new Group(name) : group;
+    }
+
+    public Collection<Group> groups() {
+        return Collections.unmodifiableCollection(groups.values());
+    }
+
+    /** The names of the groups that have offsets which wait for the end of a producer's transaction. */
+    public Set<String> groupsWaitingFor(long producerId) {
+        return Collections.unmodifiableSet(waiting.getOrDefault(producerId, Collections.emptySortedSet()));
+    }
+
+    /** The names of all groups with offsets that wait for the end of a transaction. */
+    public Set<String> groupsWaiting() {
+        return waiting.values().stream().flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** What long names take, as {@link Group#excess} counts it. */
+    public long excess() {
+        return excess;
+    }
+
+    private void apply(GroupRecord change) {
+        Group group = groups.computeIfAbsent(change.group(), Group::new);
+        excess -= group.excess();
+        Set<Long> producers = group.pending().producersOf(change);
+        group.apply(compact(group, change));
+        producers.forEach(producer -> noteWaiting(group, producer));
+        excess += group.excess();
+        if (group.isVoid()) {
+            groups.remove(group.name());
+        }
+    }
+
+    private void noteWaiting(Group group, long producerId) {
+        if (group.pending().has(producerId)) {
+            waiting.computeIfAbsent(producerId, _ -> new TreeSet<>()).add(group.name());
+        } else {
+            waiting.computeIfPresent(producerId, (_, names) -> {
+                names.remove(group.name());
+                return names.isEmpty() ? null : names;
+            });
+        }
+    }
+
+    /** The same change, with objects that other groups have as well. */
+    private GroupRecord compact(Group group, GroupRecord change) {
+        return switch (change) {
+            case GroupRecord.Offset(var _, var partition, var offset) ->
+                new GroupRecord.Offset(group.name(), partitions.of(partition), offset.map(this::compact));
+            case GroupRecord.Pending(var _, var partition, var p) ->
+                new GroupRecord.Pending(
+                        group.name(),
+                        partitions.of(partition),
+                        new PendingOffset(p.producerId(), p.producerEpoch(), p.transaction(), compact(p.offset())));
+            default -> change;
+        };
+    }
+
+    private StoredOffset compact(StoredOffset stored) {
+        return new StoredOffset(stored.offset(), marks.of(stored.topic()));
+    }
+
+    private static List<GroupRecord> recordsOf(ByteReader image) {
+        long version = image.number();
+        if (version != IMAGE_VERSION) {
+            throw new IllegalArgumentException("unknown version of an image: " + version);
+        }
+        List<GroupRecord> records = new ArrayList<>();
+        for (int left = image.length(); left > 0; left--) {
+            records.add(GroupRecordCodec.decode(image.bytes(), image.bytes()));
+        }
+        image.end();
+        return records;
+    }
+
+    private static byte[] present(byte @Nullable [] bytes) {
+        if (bytes == null) {
+            throw new IllegalArgumentException("a key or value is missing");
+        }
+        return bytes;
+    }
+}

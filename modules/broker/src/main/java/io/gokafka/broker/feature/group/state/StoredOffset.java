@@ -1,0 +1,13 @@
+package io.gokafka.broker.feature.group.state;
+
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.broker.coordinator.TopicMark;
+import java.util.Optional;
+
+/**
+ * A committed offset, and of which topic.
+ *
+ * @param offset what was committed
+ * @param topic the topic; empty when it was stored before topics were noted: it is of any topic of the name
+ */
+public record StoredOffset(CommittedOffset offset, Optional<TopicMark> topic) {}

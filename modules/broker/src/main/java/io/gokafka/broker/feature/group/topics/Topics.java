@@ -1,0 +1,113 @@
+package io.gokafka.broker.feature.group.topics;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.CpuThreads;
+import io.gokafka.broker.coordinator.TopicMark;
+import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.feature.group.state.Member;
+import io.gokafka.broker.feature.group.state.StoredOffset;
+import io.gokafka.broker.feature.group.state.Subscription;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The topics that subscriptions come to. Remembers what patterns match, for as long as the topics stay the same.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+public final class Topics {
+    private static final System.Logger LOG = System.getLogger(Topics.class.getName());
+
+    /** Patterns remembered; each costs the names that it matches. */
+    private static final int MAX_REMEMBERED = 1_000;
+
+    /** A match may take seconds. A coordinator waits for it, and so must not queue behind the requests of other clients. */
+    private static final CpuThreads PATTERNS = new CpuThreads("patterns of topics");
+
+    private final TopicView view;
+    private final Map<String, SortedSet<String>> matches = new HashMap<>();
+    private Set<String> matchedNames = Set.of();
+
+    public Topics(TopicView view) {
+        this.view = view;
+    }
+
+    public OptionalInt partitionCount(String topic) {
+        return view.partitionCount(topic);
+    }
+
+    /** See {@link TopicView#mark}. */
+    public Optional<TopicMark> mark(String topic) {
+        return view.mark(topic);
+    }
+
+    /** Whether what is stored is of a topic that is known to be deleted. */
+    public boolean isGone(StoredOffset stored) {
+        return stored.topic().filter(view::isGone).isPresent();
+    }
+
+    /** The topics that exist; the same object as long as nothing has changed. */
+    public Set<String> names() {
+        return view.names();
+    }
+
+    /** All topics that are wanted, by name or by pattern; those named may not exist. */
+    public SortedSet<String> wanted(Subscription subscription) {
+        if (subscription.pattern().isEmpty()) {
+            return subscription.topics();
+        }
+        SortedSet<String> all = new TreeSet<>(subscription.topics());
+        all.addAll(matching(subscription.pattern().get()));
+        return all;
+    }
+
+    /** Throws {@link RequestException} with {@code INVALID_REGULAR_EXPRESSION} when a pattern cannot be matched. */
+    public void check(Subscription subscription) {
+        subscription.pattern().ifPresent(pattern -> match(pattern, view.names()));
+    }
+
+    /** The topics that members want and that exist, with their partition counts. */
+    public SortedMap<String, Integer> partitionCounts(Map<String, Member> members) {
+        SortedSet<String> wanted = new TreeSet<>();
+        members.values().forEach(member -> wanted.addAll(wanted(member.wants())));
+        SortedMap<String, Integer> counts = new TreeMap<>();
+        wanted.forEach(topic -> partitionCount(topic).ifPresent(count -> counts.put(topic, count)));
+        return counts;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the view promises the same object as long as nothing has changed
+    private synchronized SortedSet<String> matching(String pattern) {
+        Set<String> names = view.names();
+        if (names != matchedNames || matches.size() >= MAX_REMEMBERED) {
+            matches.clear();
+            matchedNames = names;
+        }
+        return matches.computeIfAbsent(pattern, p -> matching(p, names));
+    }
+
+    private static SortedSet<String> match(String pattern, Set<String> names) {
+        return PATTERNS.call(List.of(), () -> TopicPattern.compile(pattern).matching(names));
+    }
+
+    /** A pattern that was good when its member brought it: too many topics by now are a reason to match none of them. */
+    private static SortedSet<String> matching(String pattern, Set<String> names) {
+        try {
+            return match(pattern, names);
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.INVALID_REGULAR_EXPRESSION) {
+                throw e; // no answer is not "no topics"
+            }
+            LOG.log(System.Logger.Level.WARNING, "a pattern of topics matches nothing any more: {0}", e.getMessage());
+            return new TreeSet<>();
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.gokafka.broker.feature.management.console;
+
+import static io.gokafka.broker.http.HttpLogin.isAnonymous;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Session;
+import io.gokafka.broker.config.BrokerConfig;
+import io.gokafka.broker.config.MonitoringKeys;
+import io.gokafka.broker.config.MonitoringKeys.ConsoleMode;
+import io.gokafka.broker.config.MonitoringKeys.RecordsShown;
+import io.gokafka.broker.http.HttpLogin;
+import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.http.KnownHosts;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Who may use the console for what, before any rule is asked. Every web page can make a browser send requests to a loopback address, and
+ * can point its own name there. So names are checked, and a change needs a header that other sites cannot send.
+ */
+final class Admission {
+    private static final String HEADER = "gokafka-console";
+
+    private final HttpLogin login;
+    private final Visits visits;
+    private final ConsoleMode mode;
+    private final RecordsShown records;
+    private final boolean isOnLoopback;
+    private final KnownHosts hosts;
+
+    Admission(Settings settings, Backend backend) {
+        login = new HttpLogin(backend.security());
+        visits = new Visits(backend.clock());
+        mode = settings.get(MonitoringKeys.CONSOLE);
+        records = settings.get(MonitoringKeys.CONSOLE_RECORDS);
+        isOnLoopback = BrokerConfig.from(settings).listeners().http().isLoopback();
+        hosts = KnownHosts.of(settings);
+    }
+
+    boolean isOff() {
+        return mode == ConsoleMode.OFF;
+    }
+
+    Visits visits() {
+        return visits;
+    }
+
+    /** The client of {@code /metrics}. Beyond loopback, Prometheus comes under any name that leads to the machine. */
+    RequestContext scraper(HttpRequest request) throws InterruptedException {
+        RequestContext client = login.observer(request);
+        if (isAnonymous(client) && isOnLoopback) {
+            hosts.check(request);
+        }
+        return client;
+    }
+
+    /** The console's files need no login. Over TLS they are served under any name, as a login may follow. */
+    void checkVisitor(HttpRequest request) {
+        if (request.peer().tls().isEmpty()) {
+            hosts.check(request);
+        }
+    }
+
+    /** The client of a request to the API; throws {@link RequestException} when it is not let in. */
+    RequestContext client(HttpRequest request) throws InterruptedException {
+        if (request.header("sec-fetch-site").matches("cross-site|same-site")) {
+            throw forbidden("other sites may not use this API");
+        }
+        if (!request.isGet() && request.header(HEADER).isEmpty()) {
+            throw forbidden("this request needs the header 'Gokafka-Console: 1', which other sites cannot send");
+        }
+        Optional<Session> visit = visits.find(request);
+        RequestContext client = visit.isPresent() ? HttpLogin.clientOf(request, visit.get()) : login.client(request);
+        if (isAnonymous(client)) {
+            hosts.check(request);
+        }
+        return client;
+    }
+
+    /** Why a client may change nothing here, if that is so. */
+    Optional<String> noChanges(RequestContext client) {
+        return mode == ConsoleMode.WRITE || (mode == ConsoleMode.AUTO && !isAnonymous(client))
+                ? Optional.empty()
+                : Optional.of(
+                        "this console only shows; to change something here, start the broker with --set console=write");
+    }
+
+    /** Why a client is shown no records, if that is so. A proxy on this machine would publish a loopback port. */
+    Optional<String> noRecords(RequestContext client, HttpRequest request) {
+        boolean isLocal = isOnLoopback
+                && Stream.of("forwarded", "x-forwarded-for", "x-real-ip", "via")
+                        .allMatch(name -> request.header(name).isEmpty());
+        return switch (records) {
+            case EVERYWHERE -> Optional.empty();
+            case NOWHERE -> Optional.of("this console shows no records, as the broker has console-records=nowhere");
+            case LOOPBACK ->
+                isLocal || !isAnonymous(client)
+                        ? Optional.empty()
+                        : Optional.of(
+                                "other machines can reach this console, so it shows records only after a login, or with --set console-records=everywhere");
+        };
+    }
+
+    static RequestException forbidden(String why) {
+        return new RequestException(ErrorCode.CLUSTER_DENIED, why);
+    }
+}

@@ -1,0 +1,100 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.http.HttpAnswer;
+import io.gokafka.broker.http.HttpLogin;
+import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.http.Json;
+import io.gokafka.broker.http.UserShares;
+import io.gokafka.broker.text.Printable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Lets a request in, finds its route, and writes its answer or its failure as JSON. Safe for use by several threads. */
+final class Api {
+    private static final int LARGE_BODY = 32 << 10;
+    private static final Duration FOR_TURN = Duration.ofSeconds(3);
+
+    private record Problem(String error, String message) {}
+
+    private final Backend backend;
+    private final Admission admission;
+    private final List<Route> routes;
+
+    /** Searches and large bodies take memory and CPU from producers and consumers. */
+    private final UserShares heavy = new UserShares(Scan.AT_ONCE);
+
+    private final UserShares light = new UserShares(32);
+
+    Api(Backend backend, Admission admission) {
+        this.backend = backend;
+        this.admission = admission;
+        routes = Routes.all(admission);
+    }
+
+    HttpAnswer answer(HttpRequest request) throws InterruptedException {
+        try {
+            RequestContext client = admission.client(request);
+            List<String> segments = request.peer().compute(request::segments);
+            List<Route> here =
+                    routes.stream().filter(route -> route.isAt(segments)).toList();
+            Optional<Route> route = here.stream()
+                    .filter(each -> each.method().equals(request.isGet() ? "GET" : request.method()))
+                    .findFirst();
+            return route.isEmpty()
+                    ? unknown(here)
+                    : run(route.get(), route.get().nameIn(segments), request, client);
+        } catch (RequestException e) {
+            return HttpLogin.withChallenge(
+                    problem(HttpAnswer.statusOf(e.code()), e.code(), e.failure().message()), request);
+        }
+    }
+
+    private HttpAnswer run(Route route, String name, HttpRequest request, RequestContext client)
+            throws InterruptedException {
+        Optional<String> objection = switch (route.kind()) {
+            case SHOWS -> Optional.empty();
+            case SHOWS_RECORDS -> admission.noRecords(client, request);
+            case CHANGES -> admission.noChanges(client);
+        };
+        if (objection.isPresent()) {
+            throw Admission.forbidden(objection.get());
+        }
+        byte[] body = request.isGet() ? new byte[0] : request.body().get(); // a slow sender holds no turn
+        boolean isHeavy = route.kind() == Route.Kind.SHOWS_RECORDS || body.length > LARGE_BODY;
+        try (var _ = turn(isHeavy ? heavy : light, client)) {
+            Fields fields = request.peer().compute(() -> Fields.of(request, body));
+            Object answer = route.action().answer(new Call(backend, client, request, name, fields));
+            if (route.kind() == Route.Kind.CHANGES) {
+                backend.surveyor().outdated();
+            }
+            return request.peer().compute(() -> HttpAnswer.json(HttpAnswer.OK, Json.of(answer)));
+        }
+    }
+
+    private static UserShares.Share turn(UserShares turns, RequestContext client) throws InterruptedException {
+        return turns.take(client.session().user(), 1, FOR_TURN)
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.OVERLOADED,
+                        "the console of this broker is busy; try again, or use that of another broker"));
+    }
+
+    private static HttpAnswer unknown(List<Route> here) {
+        String methods = here.stream().map(Route::method).collect(Collectors.joining(", "));
+        return here.isEmpty()
+                ? problem(
+                        404,
+                        ErrorCode.INVALID_REQUEST,
+                        "the API has no such path; docs/console.md lists all, such as /api/v1/topics")
+                : problem(405, ErrorCode.INVALID_REQUEST, "this path takes " + methods)
+                        .with("Allow", methods);
+    }
+
+    private static HttpAnswer problem(int status, ErrorCode code, String message) {
+        return HttpAnswer.json(status, Json.of(new Problem(code.name(), Printable.message(message))));
+    }
+}

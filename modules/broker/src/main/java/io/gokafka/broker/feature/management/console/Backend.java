@@ -1,0 +1,25 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Security;
+import io.gokafka.broker.feature.management.survey.Surveyor;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.request.ClusterDirectory;
+import java.time.InstantSource;
+import java.util.function.Supplier;
+
+/**
+ * What the console works with.
+ *
+ * @param requests the whole cluster, behind the rules and quotas
+ * @param surveyor has figures of everything; what a user may not see must be left out, as also of {@code image} and {@code cluster}
+ */
+public record Backend(
+        BrokerId self,
+        Requests requests,
+        Security security,
+        Surveyor surveyor,
+        Supplier<ClusterImage> image,
+        ClusterDirectory cluster,
+        InstantSource clock) {}

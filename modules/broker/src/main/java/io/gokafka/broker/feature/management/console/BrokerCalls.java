@@ -1,0 +1,117 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.Racks;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ReassignPartition;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.feature.management.survey.Denials;
+import io.gokafka.broker.feature.management.survey.History;
+import io.gokafka.broker.feature.management.survey.PartitionFigures;
+import io.gokafka.broker.feature.management.survey.Survey;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The overview, the replicas of a broker, and moves. */
+final class BrokerCalls {
+    private static final int MOST_REPLICAS = 1000;
+
+    private record Overview(
+            long time,
+            String clusterId,
+            List<String> attention,
+            DescribeStatus.Counts counts,
+            int moving,
+            DescribeUsage.Traffic rates,
+            List<DescribeStatus.Broker> brokers,
+            Map<String, List<History.Point>> history) {}
+
+    private BrokerCalls() {}
+
+    static Object overview(Call call) throws InterruptedException {
+        Survey survey = whole(call);
+        DescribeStatus.Result status = call.compute(() -> call.denials().status(survey));
+        return new Overview(
+                survey.time(),
+                status.clusterId(),
+                status.attention(),
+                status.counts(),
+                status.moves().size(),
+                status.rates(),
+                status.brokers(),
+                call.backend().surveyor().history().rates());
+    }
+
+    static Object replicas(Call call) throws InterruptedException {
+        Survey survey = whole(call);
+        BrokerId broker = broker(call, call.name());
+        Racks racks = new Racks(call.backend().cluster().brokers());
+        Denials denials = call.denials();
+        return call.page(
+                        survey.partitions()
+                                .filter(each ->
+                                        each.state().replicas().contains(broker) && !denials.hidesTopic(each.topic()))
+                                .sorted(call.<PartitionFigures>order(Map.of("bytes", each -> (double) each.bytes()))
+                                        .thenComparing(each -> TopicNames.isInternal(each.topic()))),
+                        PartitionFigures::topic)
+                .map(each -> PartitionView.of(each, racks, call.backend()));
+    }
+
+    static Object moves(Call call) throws InterruptedException {
+        Survey survey = whole(call);
+        return call.page(
+                call.compute(() -> call.denials().status(survey)).moves().stream(),
+                move -> move.partition().topic());
+    }
+
+    static Object move(Call call) {
+        Fields fields = call.fields().only("topic", "partition", "to", "force");
+        if (fields.list("to").size() > MOST_REPLICAS) {
+            throw Fields.invalid("'to' may name " + MOST_REPLICAS + " brokers");
+        }
+        List<BrokerId> to = call.compute(() -> fields.list("to").stream()
+                .map(id -> broker(call, String.valueOf(id)))
+                .toList());
+        new Racks(call.backend().cluster().brokers())
+                .problem(to)
+                .filter(_ -> !fields.flag("force"))
+                .ifPresent(problem -> {
+                    throw new RequestException(
+                            ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                            "after this move " + problem + "; choose other brokers, or force it");
+                });
+        return reassign(call, Optional.of(to));
+    }
+
+    static Object cancelMove(Call call) {
+        return reassign(call, Optional.empty());
+    }
+
+    private static Object reassign(Call call, Optional<List<BrokerId>> to) {
+        call.ask(new ReassignPartition(
+                call.fields().required("topic"), (int) call.fields().number("partition", 0, Integer.MAX_VALUE), to));
+        return Call.DONE;
+    }
+
+    private static BrokerId broker(Call call, String name) {
+        List<BrokerId> all =
+                call.backend().cluster().brokers().stream().map(BrokerInfo::id).toList();
+        return all.stream()
+                .filter(id -> id.value().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNKNOWN_BROKER, "there is no broker '" + name + "'; there are " + all));
+    }
+
+    private static Survey whole(Call call) throws InterruptedException {
+        call.needs(Right.cluster(Operation.DESCRIBE));
+        return call.survey();
+    }
+}

@@ -1,0 +1,115 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.http.JsonBody;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What a client has sent by name: in a JSON object, or in the query. A wrong value throws {@link RequestException} that names the field. */
+record Fields(Map<?, ?> values) {
+    /** A field of the body overrides one of the query. */
+    static Fields of(HttpRequest request, byte[] body) {
+        Map<String, @Nullable Object> all = new HashMap<>(request.parameters());
+        all.putAll(JsonBody.parse(body));
+        return new Fields(all);
+    }
+
+    /** Refuses other fields: one that is misspelt would change something else than was meant. */
+    Fields only(String... names) {
+        values.keySet().stream()
+                .filter(name -> !List.of(names).contains(String.valueOf(name)))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw invalid("'" + name + "' is not known here; the fields are " + String.join(", ", names));
+                });
+        return this;
+    }
+
+    /** Empty when the field is absent or null. */
+    Optional<String> exact(String name) {
+        Object value = values.get(name);
+        if (value instanceof Map || value instanceof List) {
+            throw invalid("'" + name + "' must be a text or a number");
+        }
+        return Optional.ofNullable(value).map(String::valueOf);
+    }
+
+    /** Empty also for empty text, which is what a form sends. */
+    Optional<String> text(String name) {
+        return exact(name).filter(text -> !text.isEmpty());
+    }
+
+    String required(String name) {
+        return text(name).orElseThrow(() -> invalid("'" + name + "' is missing"));
+    }
+
+    boolean flag(String name) {
+        return choice(name, List.of("false", "true")).equals("true");
+    }
+
+    /** One of some words; the first is the default. */
+    String choice(String name, Collection<String> allowed) {
+        String word = text(name).orElse(allowed.iterator().next());
+        if (!allowed.contains(word)) {
+            throw invalid("'" + name + "' is '" + word + "'; allowed are " + String.join(", ", allowed));
+        }
+        return word;
+    }
+
+    Optional<Integer> integer(String name, int least, int most) {
+        return text(name).map(_ -> (int) number(name, least, most));
+    }
+
+    long number(String name, long least, long most) {
+        String text = required(name).strip();
+        if (!text.matches("\\d{1,18}") || Long.parseLong(text) < least || Long.parseLong(text) > most) {
+            throw invalid("'" + name + "' is '" + text + "'; allowed are whole numbers from " + least
+                    + (most >= Integer.MAX_VALUE ? "" : " to " + most));
+        }
+        return Long.parseLong(text);
+    }
+
+    List<?> list(String name) {
+        return switch (values.get(name)) {
+            case null -> List.of();
+            case List<?> list -> list;
+            default -> throw invalid("'" + name + "' must be a list");
+        };
+    }
+
+    List<Fields> objects(String name) {
+        return list(name).stream().map(item -> asObject(name, item)).toList();
+    }
+
+    /** The fields of an object; null stands as empty. */
+    Map<String, Optional<String>> texts(String name) {
+        Fields object = values.get(name) == null ? new Fields(Map.of()) : asObject(name, values.get(name));
+        return object.values.keySet().stream()
+                .map(String::valueOf)
+                .collect(Collectors.toMap(key -> key, object::exact));
+    }
+
+    private static Fields asObject(String name, @Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return new Fields(map);
+        }
+        throw invalid("'" + name + "' needs a JSON object there");
+    }
+
+    static RequestException invalid(String message) {
+        return new RequestException(ErrorCode.INVALID_REQUEST, message);
+    }
+
+    /** Without the values, as one may be a password. */
+    @Override
+    public String toString() {
+        return values.keySet().toString();
+    }
+}

@@ -1,0 +1,103 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DeleteGroup;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupState;
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.feature.management.survey.GroupLag;
+import io.gokafka.broker.feature.management.survey.History;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Consumer groups and their members. The list is that of the last survey; one group is asked of its coordinator. */
+final class GroupCalls {
+    private static final int NAMED_TOPICS = 5;
+
+    /** {@code topics} names the first few of {@code topicCount}. */
+    private record Row(String name, GroupState state, int members, List<String> topics, int topicCount, long lag) {}
+
+    private record View(
+            String name,
+            GroupState state,
+            GroupType type,
+            int members,
+            Map<String, Long> lagByTopic,
+            List<History.Point> history) {}
+
+    private record Member(
+            String id, String clientId, String address, Optional<String> rack, List<TopicPartition> assigned) {}
+
+    private GroupCalls() {}
+
+    static Object list(Call call) throws InterruptedException {
+        Optional<String> only = call.fields().text("topic");
+        Stream<Row> rows = call.survey().groups().values().stream()
+                .filter(group -> call.seesGroup(group.name()))
+                .map(group -> row(group, topic -> only.map(topic::equals).orElse(true) && call.seesTopic(topic)))
+                .filter(row -> only.isEmpty() || row.topicCount() > 0);
+        return call.page(
+                rows.sorted(call.<Row>order(Map.of("members", Row::members, "lag", row -> (double) row.lag()))),
+                Row::name);
+    }
+
+    private static Row row(GroupLag group, Predicate<String> counts) {
+        Map<String, Long> lags = group.sumByTopic(GroupLag.Position::lag);
+        lags.keySet().removeIf(counts.negate());
+        return new Row(
+                group.name(),
+                group.state(),
+                group.members(),
+                lags.keySet().stream().limit(NAMED_TOPICS).toList(),
+                lags.size(),
+                lags.values().stream().mapToLong(Long::longValue).sum());
+    }
+
+    /** The history is over all its topics, so it is only for who sees them all. */
+    static Object describe(Call call) throws InterruptedException {
+        DescribeGroup.Result group = group(call);
+        GroupLag surveyed = call.survey().groups().get(group.name());
+        Map<String, Long> lags = surveyed == null ? new TreeMap<>() : surveyed.sumByTopic(GroupLag.Position::lag);
+        boolean hidesSome = lags.keySet().removeIf(topic -> !call.seesTopic(topic));
+        return new View(
+                group.name(),
+                group.state(),
+                group.type(),
+                group.members().size(),
+                lags,
+                hidesSome ? List.of() : call.backend().surveyor().history().lag(group.name()));
+    }
+
+    static Object members(Call call) {
+        return call.page(group(call).members().stream(), DescribeGroup.Member::clientId)
+                .map(member -> new Member(
+                        member.id(),
+                        member.clientId(),
+                        member.remote(),
+                        member.more().rack(),
+                        member.assigned()));
+    }
+
+    static Object delete(Call call) {
+        call.ask(new DeleteGroup(call.name()));
+        return Call.DONE;
+    }
+
+    /** To look for a coordinator would create the topic of offsets, and a visitor who only looks must change nothing. */
+    static DescribeGroup.Result group(Call call) {
+        call.needs(Right.group(Operation.DESCRIBE, call.name()));
+        if (call.backend().image().get().topic(TopicNames.CONSUMER_OFFSETS).isEmpty()) {
+            throw new RequestException(ErrorCode.UNKNOWN_GROUP, "there is no group " + call.name());
+        }
+        return call.ask(new DescribeGroup(call.name()));
+    }
+}

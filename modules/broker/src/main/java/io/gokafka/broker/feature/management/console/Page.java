@@ -1,0 +1,20 @@
+package io.gokafka.broker.feature.management.console;
+
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A part of a list.
+ *
+ * @param total how many the whole list has
+ * @param offset how many come before this part
+ */
+record Page<T>(int total, int offset, List<T> items) {
+    <R> Page<R> map(Function<T, R> view) {
+        return with(items.stream().map(view).toList());
+    }
+
+    <R> Page<R> with(List<R> views) {
+        return new Page<>(total, offset, views);
+    }
+}

@@ -1,0 +1,43 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Metadata;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.List;
+
+/** Places in a partition as the API names them. */
+final class Positions {
+    static final ListOffsets.Query START = new ListOffsets.Query.Earliest();
+    static final ListOffsets.Query END = new ListOffsets.Query.Latest();
+
+    private Positions() {}
+
+    /** Reads {@code start}, {@code end} or a time; {@code others} is what a mistake is told of besides times. */
+    static ListOffsets.Query parse(String text, String others) {
+        try {
+            return switch (text) {
+                case "start" -> START;
+                case "end" -> END;
+                default ->
+                    new ListOffsets.Query.AtTime(
+                            Math.max(0, OffsetDateTime.parse(text).toInstant().toEpochMilli()));
+            };
+        } catch (DateTimeException | ArithmeticException _) {
+            throw Fields.invalid("'" + text + "' is no position; allowed are " + others
+                    + ", or a time such as 2026-01-31T12:00:00Z");
+        }
+    }
+
+    static long find(Call call, TopicPartition where, ListOffsets.Query query) {
+        return call.ask(new ListOffsets(where.topic(), where.partition(), query))
+                .offset();
+    }
+
+    static List<TopicPartition> partitions(Metadata.Topic topic) {
+        return topic.partitions().stream()
+                .map(each -> new TopicPartition(topic.name(), each.partition()))
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package io.gokafka.broker.feature.management.console;
+
+import static io.gokafka.broker.feature.management.console.Route.Kind.CHANGES;
+import static io.gokafka.broker.feature.management.console.Route.Kind.SHOWS;
+import static io.gokafka.broker.feature.management.console.Route.Kind.SHOWS_RECORDS;
+
+import java.util.List;
+
+/** All calls of the API. It is public: the records that they answer with are added to, and never changed. */
+final class Routes {
+    private Routes() {}
+
+    static List<Route> all(Admission admission) {
+        SessionCalls session = new SessionCalls(admission);
+        return List.of(
+                Route.of("GET session", SHOWS, session::describe),
+                Route.of("POST session", SHOWS, session::begin),
+                Route.of("DELETE session", SHOWS, session::end),
+                Route.of("GET overview", SHOWS, BrokerCalls::overview),
+                Route.of("GET brokers/*/replicas", SHOWS, BrokerCalls::replicas),
+                Route.of("GET moves", SHOWS, BrokerCalls::moves),
+                Route.of("POST moves", CHANGES, BrokerCalls::move),
+                Route.of("DELETE moves", CHANGES, BrokerCalls::cancelMove),
+                Route.of("GET topics", SHOWS, TopicCalls::list),
+                Route.of("POST topics", CHANGES, TopicCalls::create),
+                Route.of("GET topics/*", SHOWS, TopicCalls::describe),
+                Route.of("PATCH topics/*", CHANGES, TopicCalls::alter),
+                Route.of("DELETE topics/*", CHANGES, TopicCalls::delete),
+                Route.of("GET topics/*/partitions", SHOWS, TopicCalls::partitions),
+                Route.of("GET topics/*/settings", SHOWS, TopicCalls::settings),
+                Route.of("GET topics/*/records", SHOWS_RECORDS, RecordCalls::read),
+                Route.of("POST topics/*/search", SHOWS_RECORDS, RecordCalls::read),
+                Route.of("POST topics/*/records", CHANGES, RecordCalls::write),
+                Route.of("GET groups", SHOWS, GroupCalls::list),
+                Route.of("GET groups/*", SHOWS, GroupCalls::describe),
+                Route.of("DELETE groups/*", CHANGES, GroupCalls::delete),
+                Route.of("GET groups/*/members", SHOWS, GroupCalls::members),
+                Route.of("GET groups/*/offsets", SHOWS, OffsetCalls::list),
+                Route.of("GET groups/*/reset", SHOWS, OffsetCalls::preview),
+                Route.of("PUT groups/*/offsets", CHANGES, OffsetCalls::set),
+                Route.of("GET users", SHOWS, AccessCalls::users),
+                Route.of("POST users", CHANGES, AccessCalls::createUser),
+                Route.of("PATCH users/*", CHANGES, AccessCalls::changePassword),
+                Route.of("DELETE users/*", CHANGES, AccessCalls::deleteUser),
+                Route.of("GET acls", SHOWS, AccessCalls::rules),
+                Route.of("POST acls", CHANGES, AccessCalls::addRule),
+                Route.of("DELETE acls", CHANGES, AccessCalls::removeRule));
+    }
+}

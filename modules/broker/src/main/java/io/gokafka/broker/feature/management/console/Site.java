@@ -1,0 +1,69 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.broker.feature.management.metrics.MetricsPage;
+import io.gokafka.broker.feature.management.survey.Denials;
+import io.gokafka.broker.http.HttpAnswer;
+import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.http.StatusSource;
+import io.gokafka.console.ConsoleFile;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** All pages beside health and {@code /cluster}: the metrics, the console's files, and its API. Safe for use by several threads. */
+public final class Site {
+    /** Nothing is loaded from elsewhere, no text is ever run, and no other site may frame the console. */
+    private static final String POLICY =
+            "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+    private final Backend backend;
+    private final Optional<MetricsPage> metrics;
+    private final Admission admission;
+    private @Nullable Api api;
+
+    /** Makes it. */
+    public Site(Settings settings, Backend backend, MetricsPage metrics) {
+        this.backend = backend;
+        this.metrics = Optional.of(metrics).filter(page -> page.meters().isOn());
+        admission = new Admission(settings, backend);
+    }
+
+    /** See {@link StatusSource#page}. */
+    public Optional<HttpAnswer> answer(HttpRequest request) throws InterruptedException {
+        if (request.path().equals("/metrics") && metrics.isPresent()) {
+            Denials denials = new Denials(backend.security().rights(), admission.scraper(request));
+            return Optional.of(
+                    request.isGet()
+                            ? request.peer().compute(() -> metrics.get().answer(request, denials))
+                            : HttpAnswer.onlyGet());
+        }
+        if (admission.isOff()) {
+            return Optional.empty();
+        }
+        if (request.path().startsWith("/api/")) {
+            return Optional.of(api().answer(request));
+        }
+        return ConsoleFile.at(request.path())
+                .map(file -> request.isGet() ? serve(file, request) : HttpAnswer.onlyGet());
+    }
+
+    private HttpAnswer serve(ConsoleFile file, HttpRequest request) {
+        String host = request.header("host");
+        if (backend.security().isRequired()
+                && request.peer().tls().isEmpty()
+                && host.matches("[\\w.:\\[\\]-]{1,260}")) {
+            return HttpAnswer.error(307, "the console needs https").with("Location", "https://" + host + "/");
+        }
+        admission.checkVisitor(request);
+        return new HttpAnswer(HttpAnswer.OK, file.type(), file.content(), Map.of("Content-Security-Policy", POLICY));
+    }
+
+    /** Made at the first visit, so that a start does not pay for it. */
+    private synchronized Api api() {
+        if (api == null) {
+            api = new Api(backend, admission);
+        }
+        return api;
+    }
+}

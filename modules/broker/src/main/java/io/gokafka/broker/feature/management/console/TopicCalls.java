@@ -1,0 +1,175 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.Racks;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.CreatePartitions;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.management.survey.GroupLag;
+import io.gokafka.broker.feature.management.survey.PartitionFigures;
+import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.feature.management.survey.TopicFigures;
+import io.gokafka.broker.metadata.ClusterImage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Topics. Which ones there are is of now; their figures are those of the last survey. */
+final class TopicCalls {
+    /** {@code bytes} are those of one replica, and {@code lag} is that of the slowest group. */
+    private record Row(
+            String name,
+            int partitions,
+            int replicationFactor,
+            long withoutLeader,
+            long underReplicated,
+            long records,
+            long bytes,
+            DescribeUsage.Traffic rates,
+            long groups,
+            long lag) {}
+
+    private record Setting(String name, Optional<String> value, boolean changed, String documentation) {}
+
+    private TopicCalls() {}
+
+    static Object list(Call call) throws InterruptedException {
+        boolean internal = call.fields().flag("internal");
+        Stream<Row> rows = rows(
+                call,
+                call.backend().image().get().topics().values().stream()
+                        .filter(topic ->
+                                (internal || !TopicNames.isInternal(topic.name())) && call.seesTopic(topic.name())));
+        return call.page(
+                rows.sorted(call.<Row>order(Map.of(
+                        "partitions",
+                        Row::partitions,
+                        "records",
+                        row -> (double) row.records(),
+                        "bytes",
+                        row -> (double) row.bytes(),
+                        "in",
+                        row -> row.rates().recordsIn(),
+                        "out",
+                        row -> row.rates().bytesOut(),
+                        "lag",
+                        row -> (double) row.lag()))),
+                Row::name);
+    }
+
+    static Object describe(Call call) throws InterruptedException {
+        String name = call.topic(call.name()).name();
+        return rows(call, call.backend().image().get().topic(name).stream())
+                .findFirst()
+                .orElseThrow(
+                        () -> new RequestException(ErrorCode.UNKNOWN_TOPIC, "topic '" + name + "' was just deleted"));
+    }
+
+    private static Stream<Row> rows(Call call, Stream<ClusterImage.Topic> topics) throws InterruptedException {
+        Survey survey = call.survey();
+        Map<String, LongSummaryStatistics> lags = call.compute(() -> lagsByTopic(call, survey));
+        TopicFigures none = new TopicFigures("", List.of(), DescribeUsage.Traffic.NONE);
+        LongSummaryStatistics unread = new LongSummaryStatistics();
+        return topics.map(topic ->
+                row(topic, survey.topics().getOrDefault(topic.name(), none), lags.getOrDefault(topic.name(), unread)));
+    }
+
+    private static Map<String, LongSummaryStatistics> lagsByTopic(Call call, Survey survey) {
+        Map<String, LongSummaryStatistics> lags = new HashMap<>();
+        survey.groups().values().stream()
+                .filter(group -> call.seesGroup(group.name()))
+                .forEach(group -> group.sumByTopic(GroupLag.Position::lag)
+                        .forEach((topic, lag) -> lags.computeIfAbsent(topic, _ -> new LongSummaryStatistics())
+                                .accept(lag)));
+        return lags;
+    }
+
+    private static Row row(ClusterImage.Topic topic, TopicFigures figures, LongSummaryStatistics lags) {
+        return new Row(
+                topic.name(),
+                topic.partitionCount(),
+                topic.replicationFactor(),
+                figures.sum(each -> each.state().leader().isEmpty() ? 1 : 0),
+                figures.sum(each -> each.isUnderReplicated() ? 1 : 0),
+                figures.sum(each -> Math.max(0, each.end() - each.start())),
+                figures.sum(PartitionFigures::bytes),
+                figures.rates(),
+                lags.getCount(),
+                Math.max(0, lags.getMax()));
+    }
+
+    static Object partitions(Call call) throws InterruptedException {
+        Metadata.Topic topic = call.topic(call.name());
+        Survey survey = call.survey();
+        Racks racks = new Racks(call.backend().cluster().brokers());
+        return call.page(topic.partitions().stream(), each -> Integer.toString(each.partition()))
+                .map(now -> new PartitionFigures(
+                        topic.name(),
+                        now,
+                        survey.partition(topic.name(), now.partition())
+                                .map(PartitionFigures::logs)
+                                .orElse(List.of())))
+                .map(each -> PartitionView.of(each.confirmed(), racks, call.backend()));
+    }
+
+    static Object settings(Call call) {
+        return call.page(
+                call.ask(new DescribeConfig(new DescribeConfig.Resource.Topic(call.name()))).entries().stream()
+                        .map(entry -> new Setting(
+                                entry.name(),
+                                entry.value(),
+                                entry.source() == DescribeConfig.Source.TOPIC,
+                                entry.documentation()))
+                        .sorted(Comparator.comparing(setting -> !setting.changed())),
+                Setting::name);
+    }
+
+    static Object create(Call call) {
+        Fields fields = call.fields().only("name", "partitions", "replicationFactor", "settings");
+        Map<String, String> settings = new HashMap<>();
+        fields.texts("settings").forEach((name, value) -> value.ifPresent(text -> settings.put(name, text)));
+        call.ask(new CreateTopic(
+                fields.required("name"),
+                fields.integer("partitions", 1, Integer.MAX_VALUE).orElse(0),
+                fields.integer("replicationFactor", 1, Short.MAX_VALUE).orElse(0),
+                settings,
+                false));
+        return Call.DONE;
+    }
+
+    /** The partitions are tried first, so that a mistake in either changes nothing. */
+    static Object alter(Call call) {
+        Fields fields = call.fields().only("partitions", "settings");
+        Optional<Integer> total = fields.integer("partitions", 1, Integer.MAX_VALUE);
+        List<AlterTopicConfig.Change> changes = new ArrayList<>();
+        fields.texts("settings")
+                .forEach((name, value) -> changes.add(new AlterTopicConfig.Change(
+                        name,
+                        value.isPresent() ? AlterTopicConfig.Operation.SET : AlterTopicConfig.Operation.DELETE,
+                        value)));
+        if (!changes.isEmpty()) {
+            total.ifPresent(count -> call.ask(new CreatePartitions(call.name(), count, List.of(), true)));
+            call.ask(new AlterTopicConfig(call.name(), changes, false, false));
+        } else if (total.isEmpty()) {
+            throw Fields.invalid("there is nothing to change: give 'partitions' or 'settings'");
+        }
+        total.ifPresent(count -> call.ask(new CreatePartitions(call.name(), count, List.of(), false)));
+        return Call.DONE;
+    }
+
+    static Object delete(Call call) {
+        call.ask(new DeleteTopic(call.name()));
+        return Call.DONE;
+    }
+}

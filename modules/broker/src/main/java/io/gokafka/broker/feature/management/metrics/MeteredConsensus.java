@@ -1,0 +1,52 @@
+package io.gokafka.broker.feature.management.metrics;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.GroupSpec;
+import io.gokafka.api.consensus.ReplicaGroup;
+import io.gokafka.api.consensus.ReplicaListener;
+import io.gokafka.api.storage.ForwardingPartitionLog;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.support.SimpleReplicaStore;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** A consensus whose logs time their syncs, whichever storage they are of. */
+record MeteredConsensus(Consensus consensus, Histogram syncs) implements Consensus {
+    @Override
+    public ReplicaGroup open(GroupSpec spec, ReplicaStore store, ReplicaListener listener) {
+        PartitionLog timed = new ForwardingPartitionLog(store.log()) {
+            @Override
+            public long sync() {
+                long start = System.nanoTime();
+                long durable = super.sync();
+                syncs.add(System.nanoTime() - start);
+                return durable;
+            }
+        };
+        return consensus.open(spec, SimpleReplicaStore.withLog(store, timed), listener);
+    }
+
+    @Override
+    public void updatePeers(Map<BrokerId, HostPort> peers) {
+        consensus.updatePeers(peers);
+    }
+
+    @Override
+    public Set<BrokerId> reachable() {
+        return consensus.reachable();
+    }
+
+    @Override
+    public void onReachableChange(Consumer<Set<BrokerId>> listener) {
+        consensus.onReachableChange(listener);
+    }
+
+    @Override
+    public void close() {
+        consensus.close();
+    }
+}

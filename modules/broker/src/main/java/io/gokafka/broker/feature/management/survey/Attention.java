@@ -1,0 +1,109 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.Racks;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.Metadata;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says in words what is wrong with a cluster and what to do, worst first. Pure; for one use. */
+final class Attention {
+    private static final int EXAMPLES = 3;
+
+    private final List<String> found = new ArrayList<>();
+    private final Readings readings;
+    private final List<PartitionFigures> partitions;
+
+    private Attention(Readings readings, List<PartitionFigures> partitions) {
+        this.readings = readings;
+        this.partitions = partitions;
+    }
+
+    static List<String> of(Readings readings, List<PartitionFigures> partitions) {
+        Attention attention = new Attention(readings, partitions);
+        attention.outages();
+        attention.brokers();
+        attention.racks();
+        return attention.found;
+    }
+
+    private void outages() {
+        Metadata.Result cluster = readings.cluster();
+        if (cluster.metadataLeader().isEmpty()) {
+            found.add("The cluster's metadata has no leader, so nothing can be created or changed. Start a majority of "
+                    + joined(cluster.metadataVoters().stream()) + ".");
+        }
+        partitions(
+                each -> each.state().leader().isEmpty(),
+                "without a leader",
+                "Nothing can be read or written there until a majority of the replicas is up.");
+        cluster.brokers().stream()
+                .filter(broker -> !broker.alive())
+                .forEach(broker -> found.add("Broker " + broker.id()
+                        + " is down or cut off. Start it; if it is gone for good, run 'gokafka brokers remove "
+                        + broker.id() + "'."));
+        partitions(
+                PartitionFigures::isUnderReplicated,
+                "with a missing replica",
+                "A replica catches up by itself while its broker runs.");
+    }
+
+    private void brokers() {
+        for (BrokerInfo broker : readings.cluster().brokers()) {
+            DescribeUsage.Result usage = readings.usage().get(broker.id());
+            if (usage != null) {
+                usage.warnings().forEach(warning -> found.add("Broker " + broker.id() + ": " + warning));
+            } else if (broker.alive()) {
+                found.add("Broker " + broker.id()
+                        + " has not told its figures and groups. It is starting, very busy, or of an earlier version.");
+            }
+        }
+        Set<String> versions = readings.usage().values().stream()
+                .map(DescribeUsage.Result::version)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (versions.size() > 1) {
+            found.add("The brokers run different versions: " + joined(versions.stream()) + ". Complete the upgrade.");
+        }
+    }
+
+    private void racks() {
+        List<BrokerInfo> brokers = readings.cluster().brokers();
+        List<BrokerId> without = brokers.stream()
+                .filter(broker -> broker.rack().isEmpty())
+                .map(BrokerInfo::id)
+                .toList();
+        if (!without.isEmpty() && without.size() < brokers.size()) {
+            found.add("Only some brokers have a rack. Set broker-rack on " + joined(without.stream()) + ".");
+        }
+        Racks racks = new Racks(brokers);
+        partitions(
+                each -> racks.problem(each.state().replicas()).isPresent(),
+                "in fewer racks than possible",
+                "Move a replica by 'gokafka topics move'.");
+    }
+
+    private void partitions(Predicate<PartitionFigures> affected, String what, String advice) {
+        List<PartitionFigures> all = partitions.stream()
+                .filter(affected)
+                .sorted(Comparator.comparing(each -> TopicNames.isInternal(each.topic())))
+                .toList();
+        if (!all.isEmpty()) {
+            found.add(all.size() + (all.size() == 1 ? " partition " : " partitions ") + what + ": "
+                    + joined(all.stream().limit(EXAMPLES).map(PartitionFigures::name))
+                    + (all.size() > EXAMPLES ? " and others. " : ". ") + advice);
+        }
+    }
+
+    private static String joined(Stream<?> items) {
+        return items.map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,66 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.api.security.Rights;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * What to leave out of the figures of the whole cluster. The right to describe the cluster shows all topics and groups, which monitoring
+ * needs, except those that a rule denies to the client. Sums over the cluster stay whole.
+ */
+public record Denials(Rights rights, RequestContext client) {
+    /** A word that has the form of {@link PartitionFigures#name}. */
+    private static final Pattern PARTITION = Pattern.compile("(?<![\\w.-])([\\w.-]+)-\\d+");
+
+    /** Whether a rule denies describing a topic. */
+    public boolean hidesTopic(String topic) {
+        return rights.isDenied(client, Right.topic(Operation.DESCRIBE, topic));
+    }
+
+    /** A survey without the hidden topics and groups, and without the offsets of hidden topics. For its status, see {@link #status}. */
+    public Survey filter(Survey survey) {
+        Map<String, TopicFigures> topics = new LinkedHashMap<>(survey.topics());
+        topics.keySet().removeIf(this::hidesTopic);
+        Map<String, GroupLag> groups = new LinkedHashMap<>(survey.groups());
+        groups.keySet().removeIf(group -> rights.isDenied(client, Right.group(Operation.DESCRIBE, group)));
+        groups.replaceAll((name, group) -> new GroupLag(
+                name,
+                group.coordinator(),
+                group.state(),
+                group.members(),
+                group.positions().stream()
+                        .filter(position -> topics.containsKey(position.topic()))
+                        .toList()));
+        return new Survey(survey.time(), survey.hasMetadataLeader(), survey.status(), topics, groups);
+    }
+
+    /** The status without the moves of hidden topics, and without their names in what needs attention. */
+    public DescribeStatus.Result status(Survey survey) {
+        DescribeStatus.Result all = survey.status();
+        return new DescribeStatus.Result(
+                all.clusterId(),
+                all.brokers(),
+                all.counts(),
+                all.rates(),
+                all.moves().stream()
+                        .filter(move -> !hidesTopic(move.partition().topic()))
+                        .toList(),
+                attention(survey));
+    }
+
+    private List<String> attention(Survey survey) {
+        return survey.status().attention().stream()
+                .map(sentence -> PARTITION
+                        .matcher(sentence)
+                        .replaceAll(name -> survey.topics().containsKey(name.group(1)) && hidesTopic(name.group(1))
+                                ? "(hidden)"
+                                : name.group()))
+                .toList();
+    }
+}

@@ -1,0 +1,90 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.request.DescribeUsage;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The cluster's rates and each group's lag over the last half hour or more, in memory. Safe for use by several threads. */
+public final class History {
+    private static final int POINTS = 180;
+    private static final long SPACING_MILLIS = 10_000;
+    private static final int MOST_GROUPS = 10_000;
+    private static final double[] NONE = {};
+
+    /** A value at a time, in milliseconds since 1970. */
+    public record Point(long time, double value) {}
+
+    /** Each series ends at the last of these. */
+    private double[] times = NONE;
+
+    private Map<String, double[]> rates = Map.of();
+    private Map<String, double[]> lags = Map.of();
+
+    /** The last point is always the newest survey. It is replaced until it is far enough from the one before. */
+    synchronized void add(Survey survey) {
+        int last = times.length - 1;
+        boolean replaces = last > 0 && Math.abs(times[last] - times[last - 1]) < SPACING_MILLIS;
+        DescribeUsage.Traffic traffic = survey.status().rates();
+        times = with(times, (double) survey.time(), replaces);
+        rates = extended(
+                rates,
+                Map.of("recordsIn", traffic.recordsIn(), "bytesIn", traffic.bytesIn(), "bytesOut", traffic.bytesOut()),
+                replaces);
+        lags = extended(
+                lags,
+                survey.groups().values().stream()
+                        .collect(Collectors.toMap(GroupLag::name, group -> (double) group.lag())),
+                replaces);
+    }
+
+    /** A series that has no value now gets a gap, as while a coordinator changes. It ends when it is all gaps. */
+    private static Map<String, double[]> extended(
+            Map<String, double[]> all, Map<String, Double> values, boolean replaces) {
+        Map<String, double[]> next = new HashMap<>();
+        Stream.concat(values.keySet().stream(), all.keySet().stream())
+                .distinct()
+                .limit(MOST_GROUPS)
+                .forEach(name -> {
+                    double[] series =
+                            with(all.getOrDefault(name, NONE), values.getOrDefault(name, Double.NaN), replaces);
+                    if (values.containsKey(name) || !Arrays.stream(series).allMatch(Double::isNaN)) {
+                        next.put(name, series);
+                    }
+                });
+        return next;
+    }
+
+    private static double[] with(double[] series, double value, boolean replaces) {
+        double[] next = replaces && series.length > 0
+                ? series
+                : Arrays.copyOfRange(series, series.length < POINTS ? 0 : 1, series.length + 1);
+        next[next.length - 1] = value;
+        return next;
+    }
+
+    /** The rates, by the names of their fields. */
+    public synchronized Map<String, List<Point>> rates() {
+        Map<String, List<Point>> all = new TreeMap<>();
+        rates.forEach((name, series) -> all.put(name, points(series)));
+        return all;
+    }
+
+    /** The lag of a group over all its topics. */
+    public synchronized List<Point> lag(String group) {
+        return points(lags.getOrDefault(group, NONE));
+    }
+
+    private List<Point> points(double[] series) {
+        int first = times.length - series.length;
+        return IntStream.range(0, series.length)
+                .filter(i -> !Double.isNaN(series[i]))
+                .mapToObj(i -> new Point((long) times[first + i], series[i]))
+                .toList();
+    }
+}

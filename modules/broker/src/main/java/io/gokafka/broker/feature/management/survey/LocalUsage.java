@@ -1,0 +1,120 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.disk.DiskSpace;
+import io.gokafka.broker.feature.group.GroupCoordinator;
+import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.security.BrokerSecurity;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** This broker's own figures. Nothing is read from disk, and no sleeping partition is woken. Safe for use by several threads. */
+public final class LocalUsage {
+    private static final System.Logger LOG = System.getLogger(LocalUsage.class.getName());
+    private static final Duration FOR_GROUPS = Duration.ofSeconds(1);
+    private static final Duration CERTIFICATE_WARNING = Duration.ofDays(14);
+
+    private final long started = System.nanoTime();
+    private final String version;
+    private final HostedPartitions hosted;
+    private final CoordinatorRuntime<GroupCoordinator> groups;
+    private final DiskSpace space;
+    private final Supplier<Map<String, DescribeUsage.Traffic>> traffic;
+    private final BrokerSecurity security;
+    private final InstantSource clock;
+
+    /** Takes where the figures come from. */
+    public LocalUsage(
+            String version,
+            HostedPartitions hosted,
+            CoordinatorRuntime<GroupCoordinator> groups,
+            DiskSpace space,
+            Supplier<Map<String, DescribeUsage.Traffic>> traffic,
+            BrokerSecurity security,
+            InstantSource clock) {
+        this.version = version;
+        this.hosted = hosted;
+        this.groups = groups;
+        this.space = space;
+        this.traffic = traffic;
+        this.security = security;
+        this.clock = clock;
+    }
+
+    /** The broker's version. */
+    public String version() {
+        return version;
+    }
+
+    /** The disk, as it was a second ago at most. */
+    public DescribeUsage.Disk disk() {
+        return space.figures();
+    }
+
+    /** All figures; waits up to a second for the coordinators of groups. */
+    public DescribeUsage.Result describe() {
+        List<DescribeUsage.Group> groups = groups(); // first: offsets must not be ahead of the high watermarks
+        List<DescribeUsage.Log> logs = new ArrayList<>();
+        for (HostedPartition each : hosted.all()) {
+            try {
+                logs.add(new DescribeUsage.Log(
+                        each.name(),
+                        each.replica().log().sizeInBytes(),
+                        each.reader().logStartOffset(),
+                        each.reader().highWatermark(),
+                        each.replica().isLeader()));
+            } catch (StorageException | IllegalStateException e) {
+                LOG.log(Level.DEBUG, "{0} is closed or has failed: {1}", each.name(), e.getMessage());
+            }
+        }
+        return new DescribeUsage.Result(
+                version,
+                Duration.ofNanos(System.nanoTime() - started),
+                disk(),
+                warnings(),
+                logs,
+                traffic.get(),
+                groups);
+    }
+
+    /** The groups of a coordinator that is changing are missing this once. */
+    private List<DescribeUsage.Group> groups() {
+        List<CompletableFuture<List<DescribeUsage.Group>>> asked = groups.leading().stream()
+                .map(coordinator -> coordinator
+                        .usage()
+                        .exceptionally(_ -> List.of())
+                        .completeOnTimeout(List.of(), FOR_GROUPS.toMillis(), TimeUnit.MILLISECONDS))
+                .toList();
+        return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+    }
+
+    private List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        DescribeUsage.Disk disk = disk();
+        if (!space.isThere()) {
+            warnings.add(
+                    "Its disk is full, so it refuses records. Delete topics, shorten their retention, or add space.");
+        } else if (disk.free() < disk.total() / 10) {
+            warnings.add("Less than a tenth of its disk is free. Shorten the retention of large topics, or add space.");
+        }
+        security.certificateExpiry()
+                .filter(clock.instant().plus(CERTIFICATE_WARNING)::isAfter)
+                .ifPresent(expiry -> warnings.add(
+                        "Its certificate expires at " + expiry + ". Replace it, as by 'gokafka secure renew'."));
+        if (!security.openPorts().all().isEmpty()) {
+            warnings.add("Other machines reach it without TLS or a login: "
+                    + String.join(", ", security.openPorts().all()) + ". See 'gokafka secure init'.");
+        }
+        return warnings;
+    }
+}

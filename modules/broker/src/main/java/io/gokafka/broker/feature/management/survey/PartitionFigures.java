@@ -1,0 +1,97 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.Metadata;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * A partition in a survey.
+ *
+ * @param state its leader and replicas
+ * @param logs what the brokers that answered have told of their replicas
+ */
+public record PartitionFigures(String topic, Metadata.Partition state, List<Told> logs) {
+    /** One broker's replica. */
+    public record Told(BrokerId broker, DescribeUsage.Log log) {}
+
+    /**
+     * The same without a leader, when that broker has answered and no replica leads. A broker without a replica knows only the last leader
+     * that the metadata has noted, and nobody notes that a leader has lost its majority.
+     */
+    public PartitionFigures confirmed() {
+        boolean hasAnswered = false;
+        for (Told each : logs) {
+            if (each.log().leads()) {
+                return this;
+            }
+            hasAnswered |= isLedBy(each.broker());
+        }
+        return hasAnswered
+                ? new PartitionFigures(
+                        topic,
+                        new Metadata.Partition(
+                                state.partition(), Optional.empty(), state.term(), state.replicas(), state.available()),
+                        logs)
+                : this;
+    }
+
+    /** Whether any replica has told its offsets. If not, they are 0. */
+    public boolean isKnown() {
+        return !logs.isEmpty();
+    }
+
+    /** The first offset. */
+    public long start() {
+        return highest(DescribeUsage.Log::start);
+    }
+
+    /** The high watermark. */
+    public long end() {
+        return highest(DescribeUsage.Log::highWatermark);
+    }
+
+    /** The size of the largest replica. */
+    public long bytes() {
+        return highest(DescribeUsage.Log::bytes);
+    }
+
+    /** The size of one broker's replica; 0 when it has none. */
+    public long bytesOn(BrokerId broker) {
+        for (Told each : logs) {
+            if (each.broker().equals(broker)) {
+                return each.log().bytes();
+            }
+        }
+        return 0;
+    }
+
+    /** Whether a broker leads it. */
+    public boolean isLedBy(BrokerId broker) {
+        return state.leader().isPresent() && state.leader().get().equals(broker);
+    }
+
+    /** How many replicas are not in sync. */
+    public int missing() {
+        return state.replicas().size() - state.available().size();
+    }
+
+    /** Whether it has a leader and misses a replica. */
+    public boolean isUnderReplicated() {
+        return state.leader().isPresent() && missing() > 0;
+    }
+
+    String name() {
+        return topic + "-" + state.partition();
+    }
+
+    private long highest(ToLongFunction<DescribeUsage.Log> figure) {
+        long highest = 0;
+        for (Told each : logs) {
+            highest = Math.max(highest, figure.applyAsLong(each.log()));
+        }
+        return highest;
+    }
+}

@@ -1,0 +1,22 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.ListReassignments;
+import io.gokafka.api.request.Metadata;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a survey is made of.
+ *
+ * @param time in milliseconds since 1970
+ * @param cluster the metadata, with all topics
+ * @param moves the partitions that are being moved
+ * @param usage of the brokers that answered
+ */
+record Readings(
+        long time,
+        Metadata.Result cluster,
+        List<ListReassignments.Reassignment> moves,
+        Map<BrokerId, DescribeUsage.Result> usage) {}

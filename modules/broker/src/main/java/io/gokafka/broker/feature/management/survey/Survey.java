@@ -1,0 +1,45 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeUsage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The cluster as one broker saw it a few seconds ago. Immutable.
+ *
+ * @param time when, in milliseconds since 1970; 0 before the first survey
+ * @param topics by name, sorted
+ * @param groups by name, sorted
+ */
+public record Survey(
+        long time,
+        boolean hasMetadataLeader,
+        DescribeStatus.Result status,
+        Map<String, TopicFigures> topics,
+        Map<String, GroupLag> groups) {
+    static final Survey NONE = new Survey(
+            0,
+            false,
+            new DescribeStatus.Result(
+                    "",
+                    List.of(),
+                    new DescribeStatus.Counts(0, 0, 0, 0, 0),
+                    DescribeUsage.Traffic.NONE,
+                    List.of(),
+                    List.of("This broker is starting, and has no figures yet.")),
+            Map.of(),
+            Map.of());
+
+    /** All partitions, by topic and number. */
+    public Stream<PartitionFigures> partitions() {
+        return topics.values().stream().flatMap(topic -> topic.partitions().stream());
+    }
+
+    /** A partition, if it was there then. */
+    public Optional<PartitionFigures> partition(String topic, int number) {
+        return Optional.ofNullable(topics.get(topic)).flatMap(found -> found.partition(number));
+    }
+}

@@ -1,0 +1,153 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.ListReassignments;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.peer.Peers;
+import io.gokafka.broker.request.ClusterDirectory;
+import io.gokafka.broker.thread.Worker;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Makes the surveys. While somebody looks, there is one every 2 s, and 1 s later for each 2,000 partitions. While nobody does, they are
+ * eight times as far apart, so that an idle cluster stays idle.
+ *
+ * <p>Threading: one worker makes them; the rest is safe for use by several threads.
+ */
+public final class Surveyor implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Surveyor.class.getName());
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration ANSWER = Duration.ofSeconds(3);
+    private static final long WATCHED_NANOS = Duration.ofMinutes(2).toNanos();
+    private static final int UNWATCHED_FACTOR = 8;
+
+    /** Where the readings come from. */
+    public record Sources(
+            BrokerId self,
+            ClusterMetadata metadata,
+            ClusterDirectory cluster,
+            LocalUsage usage,
+            Peers peers,
+            InstantSource clock) {}
+
+    private final Sources from;
+    private final boolean always;
+    private final History history = new History();
+    private final Worker worker = Worker.of("survey", TICK, this::pass);
+    private final AtomicReference<CountDownLatch> next = new AtomicReference<>(new CountDownLatch(1));
+    private Map<BrokerId, DescribeUsage.Result> usageBefore = Map.of();
+    private volatile Survey latest = Survey.NONE;
+    private volatile long madeAt = System.nanoTime();
+    private volatile long watchedUntil = madeAt;
+    private volatile boolean isOutdated = true;
+
+    /** Starts the worker. Unless {@code always}, there are surveys only while somebody looks. */
+    public Surveyor(Sources from, boolean always) {
+        this.from = from;
+        this.always = always;
+        worker.begin();
+    }
+
+    /** The last survey, without waiting. */
+    public Survey latest() {
+        watchedUntil = System.nanoTime() + WATCHED_NANOS;
+        worker.wake();
+        return latest;
+    }
+
+    /** The same, but when a new one is due, it is waited for. */
+    public Survey fresh(Duration atMost) throws InterruptedException {
+        CountDownLatch made = next.get();
+        boolean isDue = isOutdated || isDue(1);
+        Survey last = latest();
+        return isDue && made.await(atMost.toNanos(), TimeUnit.NANOSECONDS) ? latest : last;
+    }
+
+    /** Something was changed, and the next survey has to show it. */
+    public void outdated() {
+        isOutdated = true;
+    }
+
+    /** What the surveys have shown so far. */
+    public History history() {
+        return history;
+    }
+
+    private boolean isDue(int factor) {
+        return System.nanoTime() - madeAt
+                >= TimeUnit.MILLISECONDS.toNanos(
+                                2000L + latest.status().counts().partitions() / 2)
+                        * factor;
+    }
+
+    private void pass() throws InterruptedException {
+        boolean isWatched = System.nanoTime() - watchedUntil < 0;
+        if (isWatched ? !(isOutdated || isDue(1)) : !(always && isDue(UNWATCHED_FACTOR))) {
+            return;
+        }
+        isOutdated = false;
+        Readings readings = read();
+        latest = Tally.of(readings, usageBefore, latest);
+        usageBefore = readings.usage();
+        history.add(latest);
+        madeAt = System.nanoTime();
+        next.getAndSet(new CountDownLatch(1)).countDown();
+    }
+
+    private Readings read() throws InterruptedException {
+        ClusterMetadata metadata = from.metadata();
+        Map<BrokerId, DescribeUsage.Result> usage = askAll();
+        Metadata.Result cluster = new Metadata.Result(
+                from.cluster().clusterId(),
+                from.cluster().brokers(),
+                metadata.leader(),
+                metadata.voters(),
+                metadata.image().topics().values().stream()
+                        .map(from.cluster()::describe)
+                        .toList(),
+                Map.of());
+        return new Readings(
+                from.clock().millis(),
+                cluster,
+                metadata.reassignments(new ListReassignments(Optional.empty())).reassignments(),
+                usage);
+    }
+
+    private Map<BrokerId, DescribeUsage.Result> askAll() throws InterruptedException {
+        Map<BrokerId, DescribeUsage.Result> usage = new ConcurrentHashMap<>();
+        List<Thread> asking = from.cluster().brokers().stream()
+                .filter(broker -> broker.alive() && !broker.id().equals(from.self()))
+                .map(broker -> Thread.startVirtualThread(() -> ask(broker.id(), usage)))
+                .toList();
+        usage.put(from.self(), from.usage().describe());
+        for (Thread thread : asking) {
+            thread.join();
+        }
+        return usage;
+    }
+
+    private void ask(BrokerId broker, Map<BrokerId, DescribeUsage.Result> usage) {
+        try {
+            usage.put(broker, from.peers().ask(broker, new DescribeUsage(), ANSWER));
+        } catch (RequestException | InterruptedException e) {
+            LOG.log(Level.DEBUG, "{0} has not told its figures: {1}", broker, e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

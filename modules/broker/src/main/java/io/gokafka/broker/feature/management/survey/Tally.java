@@ -1,0 +1,153 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.DescribeUsage.Traffic;
+import io.gokafka.api.request.ListReassignments;
+import io.gokafka.api.request.Metadata;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Makes a survey from readings and from those before them. Pure; for one use. */
+final class Tally {
+    private final Readings now;
+    private final Map<String, Traffic> topicRates = new HashMap<>();
+    private final Map<BrokerId, Traffic> brokerRates = new HashMap<>();
+    private final Map<String, TopicFigures> topics = new LinkedHashMap<>();
+    private final Map<String, GroupLag> groups = new TreeMap<>();
+
+    private Tally(Readings now) {
+        this.now = now;
+    }
+
+    static Survey of(Readings now, Map<BrokerId, DescribeUsage.Result> usageBefore, Survey before) {
+        Tally tally = new Tally(now);
+        now.usage()
+                .forEach((broker, usage) -> Optional.ofNullable(usageBefore.get(broker))
+                        .ifPresent(earlier -> tally.addRates(broker, usage, earlier)));
+        tally.addTopics();
+        now.usage()
+                .forEach((broker, usage) -> usage.groups()
+                        .forEach(group -> tally.groups.put(group.name(), GroupLag.of(group, broker, tally.topics))));
+        return new Survey(
+                now.time(),
+                now.cluster().metadataLeader().isPresent(),
+                tally.status(before),
+                Collections.unmodifiableMap(tally.topics),
+                Collections.unmodifiableMap(tally.groups));
+    }
+
+    /** By the broker's own uptime, which no clock disturbs. After a restart there is no rate this once. */
+    private void addRates(BrokerId broker, DescribeUsage.Result usage, DescribeUsage.Result earlier) {
+        double seconds = usage.uptime().minus(earlier.uptime()).toMillis() / 1e3;
+        if (seconds <= 0) {
+            return;
+        }
+        usage.traffic().forEach((topic, total) -> {
+            Traffic then = earlier.traffic().getOrDefault(topic, Traffic.NONE);
+            Traffic rate = new Traffic(
+                    Math.max(0, total.recordsIn() - then.recordsIn()) / seconds,
+                    Math.max(0, total.bytesIn() - then.bytesIn()) / seconds,
+                    Math.max(0, total.bytesOut() - then.bytesOut()) / seconds);
+            topicRates.merge(topic, rate, Traffic::plus);
+            brokerRates.merge(broker, rate, Traffic::plus);
+        });
+    }
+
+    private void addTopics() {
+        for (Metadata.Topic topic : now.cluster().topics()) {
+            List<PartitionFigures> partitions =
+                    new ArrayList<>(topic.partitions().size());
+            topic.partitions()
+                    .forEach(each -> partitions.add(new PartitionFigures(
+                            topic.name(), each, new ArrayList<>(each.replicas().size()))));
+            topics.put(
+                    topic.name(),
+                    new TopicFigures(topic.name(), partitions, topicRates.getOrDefault(topic.name(), Traffic.NONE)));
+        }
+        now.usage()
+                .forEach((broker, usage) -> usage.logs()
+                        .forEach(log -> partition(log.partition())
+                                .ifPresent(found -> found.logs().add(new PartitionFigures.Told(broker, log)))));
+        topics.values().forEach(topic -> topic.partitions().replaceAll(PartitionFigures::confirmed));
+    }
+
+    private Optional<PartitionFigures> partition(TopicPartition name) {
+        return Optional.ofNullable(topics.get(name.topic())).flatMap(topic -> topic.partition(name.partition()));
+    }
+
+    private DescribeStatus.Result status(Survey before) {
+        List<PartitionFigures> all = new ArrayList<>();
+        topics.values().forEach(topic -> all.addAll(topic.partitions()));
+        DescribeStatus.Counts counts = new DescribeStatus.Counts(
+                count(topics.keySet(), name -> !TopicNames.isInternal(name)),
+                all.size(),
+                count(all, each -> each.state().leader().isEmpty()),
+                count(all, PartitionFigures::isUnderReplicated),
+                groups.size());
+        return new DescribeStatus.Result(
+                now.cluster().clusterId(),
+                now.cluster().brokers().stream()
+                        .map(broker -> broker(broker, all))
+                        .toList(),
+                counts,
+                brokerRates.values().stream().reduce(Traffic.NONE, Traffic::plus),
+                now.moves().stream().map(move -> move(move, before)).toList(),
+                Attention.of(now, all));
+    }
+
+    private DescribeStatus.Broker broker(BrokerInfo broker, List<PartitionFigures> all) {
+        Optional<DescribeUsage.Result> told = Optional.ofNullable(now.usage().get(broker.id()));
+        return new DescribeStatus.Broker(
+                broker,
+                told.map(DescribeUsage.Result::version).orElse(""),
+                count(all, each -> each.state().replicas().contains(broker.id())),
+                count(all, each -> each.isLedBy(broker.id())),
+                told.map(DescribeUsage.Result::logs).orElse(List.of()).stream()
+                        .mapToLong(DescribeUsage.Log::bytes)
+                        .sum(),
+                told.map(DescribeUsage.Result::disk).orElse(new DescribeUsage.Disk(0, 0, 0)),
+                brokerRates.getOrDefault(broker.id(), Traffic.NONE));
+    }
+
+    /** The estimate goes by how fast the gap closes, as the partition may grow meanwhile. */
+    private DescribeStatus.Move move(ListReassignments.Reassignment move, Survey before) {
+        TopicPartition name = new TopicPartition(move.topic(), move.partition());
+        Function<PartitionFigures, Long> gap = figures -> move.adding().stream()
+                .mapToLong(id -> figures.bytes() - figures.bytesOn(id))
+                .sum();
+        long total = partition(name).map(PartitionFigures::bytes).orElse(0L)
+                * move.adding().size();
+        long left = partition(name).map(gap).orElse(0L);
+        long closed = before.partition(move.topic(), move.partition()).map(gap).orElse(0L) - left;
+        double seconds = (now.time() - before.time()) / 1e3;
+        return new DescribeStatus.Move(
+                name,
+                move.replicas().stream()
+                        .filter(id -> !move.removing().contains(id))
+                        .toList(),
+                total - left,
+                total,
+                closed > 0 && seconds > 0
+                        ? OptionalLong.of(Math.round(left * seconds / closed))
+                        : OptionalLong.empty());
+    }
+
+    private static <T> int count(Collection<T> all, Predicate<T> counts) {
+        return (int) all.stream().filter(counts).count();
+    }
+}

@@ -1,0 +1,28 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.request.DescribeUsage;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * A topic in a survey.
+ *
+ * @param partitions in the order of their numbers
+ * @param rates in a second, on all brokers together
+ */
+public record TopicFigures(String name, List<PartitionFigures> partitions, DescribeUsage.Traffic rates) {
+    /** The sum of a figure over its partitions. */
+    public long sum(ToLongFunction<PartitionFigures> figure) {
+        long sum = 0;
+        for (PartitionFigures each : partitions) {
+            sum += figure.applyAsLong(each);
+        }
+        return sum;
+    }
+
+    /** A partition, if the topic had it then. */
+    public Optional<PartitionFigures> partition(int number) {
+        return number >= 0 && number < partitions.size() ? Optional.of(partitions.get(number)) : Optional.empty();
+    }
+}

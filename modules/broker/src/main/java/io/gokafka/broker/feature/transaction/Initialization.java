@@ -1,0 +1,81 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.TransactionState;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Decides the identity of a producer that starts, or goes on after an error. Earlier instances are refused from then on.
+ *
+ * <p>A producer that says what it is ({@code current}) may repeat its request: its former identity is remembered, and gets the same answer.
+ */
+final class Initialization {
+    private static final short FIRST_EPOCH = 0;
+
+    private Initialization() {}
+
+    /**
+     * Decides. The answer is empty when an open transaction is aborted first: then the request is to be made again.
+     *
+     * @param freshId a new producer id, if there is one
+     */
+    static Step<Optional<ProducerIdentity>> decide(
+            Optional<TransactionalProducer> stored,
+            InitProducer.Transactional request,
+            OptionalLong freshId,
+            long now) {
+        if (stored.isEmpty()) {
+            return freshId.isEmpty() ? Step.needsId() : first(request, freshId.getAsLong(), now);
+        }
+        TransactionalProducer producer = stored.get();
+        Optional<ProducerIdentity> current = request.current();
+        boolean isRepetition = current.isPresent() && current.equals(producer.previous());
+        if (current.isPresent() && !isRepetition && !current.get().equals(producer.identity())) {
+            throw Refusals.fenced(producer);
+        }
+        return switch (producer.state()) {
+            case COMMITTING, ABORTING -> throw Refusals.concurrent(producer);
+            case ONGOING -> Step.change(Ending.fence(producer, current.isPresent(), now), Optional.empty());
+            case EMPTY, COMMITTED, ABORTED ->
+                isRepetition ? Step.unchanged(Optional.of(producer.identity())) : next(producer, request, freshId, now);
+        };
+    }
+
+    private static Step<Optional<ProducerIdentity>> first(InitProducer.Transactional request, long id, long now) {
+        ProducerIdentity identity = new ProducerIdentity(id, FIRST_EPOCH);
+        TransactionalProducer producer = new TransactionalProducer(
+                request.id(),
+                identity,
+                Optional.empty(),
+                request.timeout().toMillis(),
+                TransactionState.EMPTY,
+                0,
+                0,
+                Collections.emptySortedMap(),
+                now);
+        return Step.change(producer, Optional.of(identity));
+    }
+
+    private static Step<Optional<ProducerIdentity>> next(
+            TransactionalProducer producer, InitProducer.Transactional request, OptionalLong freshId, long now) {
+        Optional<ProducerIdentity> next = after(producer.identity(), freshId);
+        if (next.isEmpty()) {
+            return Step.needsId();
+        }
+        Optional<ProducerIdentity> before = request.current().map(_ -> producer.identity());
+        return Step.change(producer.begun(next.get(), before, request.timeout().toMillis(), now), next);
+    }
+
+    /** The next epoch, or after the last one the first of a new id; empty when that is needed and not there. */
+    static Optional<ProducerIdentity> after(ProducerIdentity identity, OptionalLong freshId) {
+        if (identity.epoch() < TransactionalProducer.LAST_EPOCH) {
+            return Optional.of(new ProducerIdentity(identity.id(), (short) (identity.epoch() + 1)));
+        }
+        return freshId.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ProducerIdentity(freshId.getAsLong(), FIRST_EPOCH));
+    }
+}

@@ -1,0 +1,103 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.ProducerIdentity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Collects the partitions that ask to join a transaction while others of it are joining, and has them join together. Otherwise a producer that writes to a
+ * hundred partitions would wait for a hundred changes, one after the other.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class JoinQueue {
+    private final Function<JoinTransaction, CompletableFuture<JoinTransaction.Result>> join;
+
+    /** Requests that wait, by producer. A producer is in it while a request of it is under way. */
+    private final Map<Producer, List<Waiting>> queues = new HashMap<>();
+
+    private record Producer(String transactionalId, ProducerIdentity identity) {}
+
+    private record Waiting(JoinTransaction request, CompletableFuture<JoinTransaction.Result> answer) {}
+
+    /**
+     * An empty queue.
+     *
+     * @param join has partitions join
+     */
+    JoinQueue(Function<JoinTransaction, CompletableFuture<JoinTransaction.Result>> join) {
+        this.join = join;
+    }
+
+    /** Has the partitions of a request join, alone or with others. */
+    CompletableFuture<JoinTransaction.Result> add(JoinTransaction request) {
+        Producer producer = new Producer(request.transactionalId(), request.producer());
+        Waiting waiting = new Waiting(request, new CompletableFuture<>());
+        synchronized (queues) {
+            List<Waiting> queue = queues.get(producer);
+            if (queue != null) {
+                queue.add(waiting);
+                return waiting.answer;
+            }
+            queues.put(producer, new ArrayList<>());
+        }
+        run(producer, List.of(waiting));
+        return waiting.answer;
+    }
+
+    private void run(Producer producer, List<Waiting> together) {
+        var _ = join.apply(merge(producer, together)).whenComplete((result, fault) -> {
+            if (fault != null) {
+                together.forEach(each -> each.answer.completeExceptionally(fault));
+            } else if (result.failures().isEmpty() || together.size() == 1) {
+                together.forEach(each -> each.answer.complete(result));
+            } else {
+                together.forEach(this::runAlone); // one that is refused keeps all others from joining
+            }
+            List<Waiting> next = next(producer);
+            if (!next.isEmpty()) {
+                run(producer, next);
+            }
+        });
+    }
+
+    private void runAlone(Waiting waiting) {
+        var _ = join.apply(waiting.request).whenComplete((result, fault) -> {
+            if (fault == null) {
+                waiting.answer.complete(result);
+            } else {
+                waiting.answer.completeExceptionally(fault);
+            }
+        });
+    }
+
+    private List<Waiting> next(Producer producer) {
+        synchronized (queues) {
+            List<Waiting> next = queues.getOrDefault(producer, List.of());
+            if (next.isEmpty()) {
+                queues.remove(producer);
+            } else {
+                queues.put(producer, new ArrayList<>());
+            }
+            return next;
+        }
+    }
+
+    private static JoinTransaction merge(Producer producer, List<Waiting> together) {
+        if (together.size() == 1) {
+            return together.getFirst().request;
+        }
+        List<TopicPartition> partitions = together.stream()
+                .flatMap(each -> each.request.partitions().stream())
+                .distinct()
+                .toList();
+        return new JoinTransaction(producer.transactionalId, producer.identity, partitions, Optional.empty(), false);
+    }
+}

@@ -1,0 +1,129 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.TransactionState;
+import io.gokafka.broker.coordinator.CoordinatorPartitioner;
+import io.gokafka.broker.coordinator.TopicMark;
+import io.gokafka.broker.coordinator.TopicView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Decides which partitions belong to a transaction, which begins with the first of them. */
+final class Joining {
+    /** A bound, as the whole list is stored again with each partition that joins. */
+    static final int MOST_PARTITIONS = 10_000;
+
+    private final TopicView topics;
+
+    Joining(TopicView topics) {
+        this.topics = topics;
+    }
+
+    Step<JoinTransaction.Result> decide(Optional<TransactionalProducer> stored, JoinTransaction request, long now) {
+        TransactionalProducer producer = Refusals.present(stored, request.transactionalId(), request.producer());
+        if (producer.isEnding()) {
+            throw Refusals.concurrent(producer);
+        }
+        return request.verifyOnly() ? verify(producer, request) : join(producer, request, now);
+    }
+
+    private Step<JoinTransaction.Result> verify(TransactionalProducer producer, JoinTransaction request) {
+        Map<TopicPartition, Failure> failures = new HashMap<>();
+        for (TopicPartition partition : partitions(request)) {
+            if (producer.state() != TransactionState.ONGOING || !isIn(producer, partition)) {
+                failures.put(
+                        partition,
+                        Refusals.state(producer, "write to " + partition).failure());
+            }
+        }
+        return Step.unchanged(new JoinTransaction.Result(producer.number(), failures));
+    }
+
+    private Step<JoinTransaction.Result> join(TransactionalProducer producer, JoinTransaction request, long now) {
+        Map<TopicPartition, Failure> failures = new HashMap<>();
+        Map<TopicPartition, TopicMark> more = new HashMap<>();
+        for (TopicPartition partition : partitions(request)) {
+            Optional<Failure> failure = problem(partition);
+            if (failure.isPresent()) {
+                failures.put(partition, failure.get());
+            } else if (!isIn(producer, partition)) {
+                topic(producer, partition.topic())
+                        .ifPresentOrElse(
+                                topic -> more.put(partition, topic),
+                                () -> failures.put(
+                                        partition, unknown(partition.topic()))); // deleted since the first look
+            }
+        }
+        if (producer.partitions().size() + more.size() > MOST_PARTITIONS) {
+            Failure full = Failure.of(
+                    ErrorCode.INVALID_REQUEST,
+                    "a transaction has at most " + MOST_PARTITIONS
+                            + " partitions: end this one, and go on in the next");
+            more.keySet().forEach(partition -> failures.put(partition, full));
+        }
+        if (!failures.isEmpty() || (more.isEmpty() && producer.state() == TransactionState.ONGOING)) {
+            return Step.unchanged(new JoinTransaction.Result(producer.number(), failures));
+        }
+        TransactionalProducer joined = producer.joined(more, now);
+        return Step.change(joined, new JoinTransaction.Result(joined.number(), Map.of()));
+    }
+
+    /** The partitions of the request, and the partition of {@code __consumer_offsets} that has the offsets of its group. */
+    private List<TopicPartition> partitions(JoinTransaction request) {
+        List<TopicPartition> all = new ArrayList<>(request.partitions());
+        request.group().ifPresent(group -> {
+            int count = topics.partitionCount(TopicNames.CONSUMER_OFFSETS).orElse(1);
+            all.add(new TopicPartition(
+                    TopicNames.CONSUMER_OFFSETS, CoordinatorPartitioner.partitionFor(group, Math.max(1, count))));
+        });
+        return all;
+    }
+
+    /** Not when another topic has the name by now. */
+    private boolean isIn(TransactionalProducer producer, TopicPartition partition) {
+        TopicMark joined = producer.partitions().get(partition);
+        return joined != null && !topics.isGone(joined);
+    }
+
+    /** The topic of a name. The coordinator before may have known a later one than this broker does yet: then it is that. */
+    private Optional<TopicMark> topic(TransactionalProducer producer, String name) {
+        return producer.partitions().tailMap(new TopicPartition(name, 0)).entrySet().stream()
+                .limit(1)
+                .filter(joined -> joined.getKey().topic().equals(name) && !topics.isGone(joined.getValue()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .or(() -> topics.mark(name));
+    }
+
+    private Optional<Failure> problem(TopicPartition partition) {
+        String topic = partition.topic();
+        if (TopicNames.isInternal(topic) && !topic.equals(TopicNames.CONSUMER_OFFSETS)) {
+            return Optional.of(Failure.of(
+                    ErrorCode.INTERNAL_TOPIC,
+                    "topic '" + topic + "' is the cluster's own: clients do not write to it"));
+        }
+        OptionalInt count = topics.partitionCount(topic);
+        if (count.isEmpty()) {
+            return Optional.of(unknown(topic));
+        }
+        if (partition.partition() < 0 || partition.partition() >= count.getAsInt()) {
+            return Optional.of(Failure.of(
+                    ErrorCode.UNKNOWN_PARTITION,
+                    "topic '" + topic + "' has partitions 0 to " + (count.getAsInt() - 1) + ", not "
+                            + partition.partition()));
+        }
+        return Optional.empty();
+    }
+
+    private static Failure unknown(String topic) {
+        return Failure.of(ErrorCode.UNKNOWN_TOPIC, "topic '" + topic + "' does not exist");
+    }
+}

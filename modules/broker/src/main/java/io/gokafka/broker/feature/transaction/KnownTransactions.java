@@ -1,0 +1,142 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeTransaction;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.TransactionState;
+import io.gokafka.broker.feature.group.HangingOffsets;
+import io.gokafka.broker.feature.group.WaitingOffsets;
+import io.gokafka.broker.feature.transaction.CompleteListing.Listed;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.peer.Peers;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Asks all coordinators what they know of transactions. There is no result unless every coordinator has answered.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ */
+public final class KnownTransactions implements HangingTransactions.Coordinators, HangingOffsets.Coordinators {
+
+    private static final System.Logger LOG = System.getLogger(KnownTransactions.class.getName());
+
+    private static final Duration ONE_TRY = Duration.ofSeconds(10);
+
+    private final Supplier<ClusterImage> image;
+    private final Peers peers;
+
+    /** Asks the brokers that lead partitions of {@code __transaction_state} by the metadata. */
+    public KnownTransactions(Supplier<ClusterImage> image, Peers peers) {
+        this.image = image;
+        this.peers = peers;
+    }
+
+    @Override
+    public Optional<Map<Long, Set<TopicPartition>>> of(Set<Long> producers) throws InterruptedException {
+        try {
+            CompleteListing listing = CompleteListing.ask(image.get(), peers, ONE_TRY);
+            Set<TopicPartition> ofFormerIds = committingUnderFormerIds(listing);
+            Map<Long, Set<TopicPartition>> known = new HashMap<>();
+            for (long producer : producers) {
+                Optional<Listed> listed = listing.producer(producer);
+                known.put(
+                        producer,
+                        listed.isPresent() ? Set.copyOf(describe(listed.get()).partitions()) : ofFormerIds);
+            }
+            return Optional.of(known);
+        } catch (RequestException e) {
+            return unanswered(e);
+        }
+    }
+
+    @Override
+    public Optional<Map<WaitingOffsets.Transaction, HangingOffsets.Fate>> fates(
+            Map<WaitingOffsets.Transaction, Set<TopicPartition>> transactions) throws InterruptedException {
+        try {
+            CompleteListing listing = CompleteListing.ask(image.get(), peers, ONE_TRY);
+            Set<TopicPartition> ofFormerIds = committingUnderFormerIds(listing);
+            Map<WaitingOffsets.Transaction, HangingOffsets.Fate> fates = new HashMap<>();
+            for (var each : transactions.entrySet()) {
+                Optional<Listed> listed = listing.producer(each.getKey().producerId());
+                HangingOffsets.Fate unlisted = each.getValue().stream().anyMatch(ofFormerIds::contains)
+                        ? HangingOffsets.Fate.OPEN
+                        : HangingOffsets.Fate.FORGOTTEN;
+                fates.put(
+                        each.getKey(),
+                        listed.isPresent() ? fate(listed.get(), each.getKey(), each.getValue()) : unlisted);
+            }
+            return Optional.of(fates);
+        } catch (RequestException e) {
+            return unanswered(e);
+        }
+    }
+
+    /**
+     * A description lacks the number of the transaction, so a second request asks for the number. Numbers only grow, and the transaction
+     * in question had begun before the first request. So the description is of that transaction if the second answer has its number.
+     */
+    private HangingOffsets.Fate fate(
+            Listed listed, WaitingOffsets.Transaction transaction, Set<TopicPartition> partitions)
+            throws InterruptedException {
+        DescribeTransaction.Result last = describe(listed);
+        JoinTransaction verify = new JoinTransaction(
+                listed.transaction().transactionalId(),
+                last.producer(),
+                List.copyOf(partitions),
+                Optional.empty(),
+                true);
+        long number;
+        try {
+            number = peers.ask(listed.coordinator(), verify, ONE_TRY).number();
+        } catch (RequestException e) {
+            return HangingOffsets.Fate
+                    .OPEN; // as while a transaction is being ended; the other producers are still asked about
+        }
+        if (number != transaction.number()) {
+            return HangingOffsets.Fate.FORGOTTEN;
+        }
+        return switch (last.state()) {
+            case ONGOING, COMMITTING, ABORTING -> HangingOffsets.Fate.OPEN;
+            case COMMITTED -> HangingOffsets.Fate.COMMITTED;
+            case ABORTED -> HangingOffsets.Fate.ABORTED;
+            case EMPTY -> HangingOffsets.Fate.FORGOTTEN; // a new instance of the producer has begun
+        };
+    }
+
+    /**
+     * The partitions of commits that may be under way for an id that is not listed. A producer that has used its last epoch is listed with
+     * a new id and epoch 0 from its commit on, while the partitions know the former id.
+     */
+    private Set<TopicPartition> committingUnderFormerIds(CompleteListing listing) throws InterruptedException {
+        Set<TopicPartition> partitions = new HashSet<>();
+        for (Listed listed : listing.all()) {
+            if (listed.transaction().state() == TransactionState.COMMITTING) {
+                DescribeTransaction.Result described = describe(listed);
+                if (described.producer().epoch() == 0) {
+                    partitions.addAll(described.partitions());
+                }
+            }
+        }
+        return partitions;
+    }
+
+    private DescribeTransaction.Result describe(Listed listed) throws InterruptedException {
+        return peers.ask(
+                listed.coordinator(),
+                new DescribeTransaction(listed.transaction().transactionalId()),
+                ONE_TRY);
+    }
+
+    private static <T> Optional<T> unanswered(RequestException why) {
+        LOG.log(System.Logger.Level.DEBUG, "not all coordinators of transactions answer: {0}", why.getMessage());
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,109 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.WriteMarkers;
+import io.gokafka.api.request.WriteMarkers.Marker;
+import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.peer.PartitionLeader;
+import io.gokafka.broker.peer.Peers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Writes the ends of transactions into the partitions that are led here, and has other brokers do so with theirs.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+public final class MarkerDelivery implements MarkerSender.Carrier {
+    /** A broker that is there answers within two seconds, what partitions have not taken until then included. */
+    private static final Duration ONE_TRY = Duration.ofSeconds(3);
+
+    private final BrokerId self;
+    private final HostedPartitions hosted;
+    private final Supplier<ClusterImage> image;
+    private final PartitionLeader.Leaders leaders;
+    private final Peers peers;
+
+    /** Made once for a broker. */
+    public MarkerDelivery(
+            BrokerId self,
+            HostedPartitions hosted,
+            Supplier<ClusterImage> image,
+            PartitionLeader.Leaders leaders,
+            Peers peers) {
+        this.self = self;
+        this.hosted = hosted;
+        this.image = image;
+        this.leaders = leaders;
+        this.peers = peers;
+    }
+
+    @Override
+    public Optional<BrokerId> leader(TopicPartition partition) {
+        return leaders.leader(partition.topic(), partition.partition());
+    }
+
+    @Override
+    public List<CompletableFuture<Void>> write(BrokerId broker, List<Marker> markers) throws InterruptedException {
+        if (broker.equals(self)) {
+            return markers.stream().map(this::write).toList();
+        }
+        List<Optional<Failure>> failures =
+                peers.ask(broker, new WriteMarkers(markers), ONE_TRY).failures();
+        if (failures.size() != markers.size()) {
+            throw new IllegalStateException(
+                    "broker " + broker + " answered " + failures.size() + " of " + markers.size() + " markers");
+        }
+        return failures.stream().map(MarkerDelivery::answered).toList();
+    }
+
+    private static CompletableFuture<Void> answered(Optional<Failure> failure) {
+        return failure.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(failure.get().toException());
+    }
+
+    /**
+     * Writes one into a partition that this broker leads; {@link HostedPartition#endTransaction} says how it fails. Does not block: a partition whose
+     * producers are slowed down takes a marker when it is its turn, and the markers of others do not wait for that.
+     */
+    public CompletableFuture<Void> write(Marker marker) {
+        return CompletableFuture.completedFuture(marker).thenComposeAsync(this::end, Thread::startVirtualThread);
+    }
+
+    private CompletableFuture<Void> end(Marker marker) {
+        return partition(marker)
+                .endTransaction(new TransactionMarker(
+                        marker.producer().id(),
+                        marker.producer().epoch(),
+                        marker.commits(),
+                        marker.coordinatorTerm(),
+                        marker.number()));
+    }
+
+    private HostedPartition partition(Marker marker) {
+        TopicPartition name = marker.partition();
+        UUID topic = marker.topicId()
+                .or(() -> image.get().topic(name.topic()).map(ClusterImage.Topic::id))
+                .orElseThrow(() ->
+                        new RequestException(ErrorCode.UNKNOWN_TOPIC, "topic '" + name.topic() + "' does not exist"));
+        if (image.get().topic(topic).isEmpty()) {
+            throw new RequestException(ErrorCode.UNKNOWN_TOPIC_ID, "there is no topic with id " + topic);
+        }
+        return hosted.find(new PartitionKey(topic, name.partition()))
+                .orElseThrow(() ->
+                        new RequestException(ErrorCode.NOT_LEADER, "this broker does not lead partition " + name));
+    }
+}

@@ -1,0 +1,227 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.WriteMarkers.Marker;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Tells partitions that transactions have ended, again and again until each has taken it. What goes to one broker while requests to it are under way
+ * shares the next one.
+ *
+ * <p>Threading: safe for use by several threads; {@link #send} does not block.
+ */
+public final class MarkerSender {
+    private static final System.Logger LOG = System.getLogger(MarkerSender.class.getName());
+
+    /** A broker commits the markers of so many requests at a time; more wait, and go together. */
+    private static final int MOST_REQUESTS = 4;
+
+    private static final int MOST_MARKERS = 2_000;
+    private static final long FIRST_PAUSE_MILLIS = 10;
+    private static final long LONGEST_PAUSE_MILLIS = 200;
+
+    /** After so many tries, which take half a minute or more, operators are told, and the pauses are longer. */
+    private static final int LATE = 160;
+
+    private static final long LATE_PAUSE_MILLIS = 1_000;
+
+    /** Carries markers to the partitions' leaders. */
+    public interface Carrier {
+        /** Who leads a partition, as far as this broker knows. */
+        Optional<BrokerId> leader(TopicPartition partition);
+
+        /**
+         * Has a broker write markers; may block.
+         *
+         * @return for each marker, in their order, when it is written; fails when it is not, or that is unknown
+         */
+        List<CompletableFuture<Void>> write(BrokerId broker, List<Marker> markers) throws InterruptedException;
+    }
+
+    /** Markers for one broker. What has failed before goes by itself: a request is answered when its last marker is written. */
+    private record Lane(BrokerId broker, boolean isTrouble) {}
+
+    private final Carrier carrier;
+    private final Map<Lane, Queue> queues = new ConcurrentHashMap<>();
+    private final Set<TopicPartition> troubled = ConcurrentHashMap.newKeySet();
+
+    /** What a partition has not taken is tried again together: there may be a marker of each of thousands of producers. */
+    private final Map<TopicPartition, List<Order>> pausing = new ConcurrentHashMap<>();
+
+    /** Makes one. */
+    public MarkerSender(Carrier carrier) {
+        this.carrier = carrier;
+    }
+
+    /**
+     * Sends a marker.
+     *
+     * @param isWanted whether it still has to be sent; asked before each try
+     * @param isGone whether the partition's topic was deleted
+     * @return completes when the partition has taken it or is gone; never when it is not wanted any more
+     */
+    CompletableFuture<Void> send(Marker marker, BooleanSupplier isWanted, BooleanSupplier isGone) {
+        Order order = new Order(marker, isWanted, isGone, new CompletableFuture<>(), 0);
+        dispatch(order);
+        return order.taken;
+    }
+
+    private record Order(
+            Marker marker, BooleanSupplier isWanted, BooleanSupplier isGone, CompletableFuture<Void> taken, int tries) {
+        Order later() {
+            return new Order(marker, isWanted, isGone, taken, tries + 1);
+        }
+
+        long pauseMillis() {
+            return tries < LATE ? Math.min(FIRST_PAUSE_MILLIS * (tries + 1), LONGEST_PAUSE_MILLIS) : LATE_PAUSE_MILLIS;
+        }
+    }
+
+    private void dispatch(Order order) {
+        TopicPartition partition = order.marker.partition();
+        if (!order.isWanted.getAsBoolean()) {
+            troubled.remove(partition);
+            return;
+        }
+        if (order.isGone.getAsBoolean()) {
+            troubled.remove(partition);
+            order.taken.complete(null);
+            return;
+        }
+        Optional<BrokerId> leader = carrier.leader(partition);
+        if (leader.isEmpty()) {
+            retry(order, "it has no leader");
+            return;
+        }
+        queues.computeIfAbsent(new Lane(leader.get(), troubled.contains(partition)), lane -> new Queue(lane.broker))
+                .add(order);
+    }
+
+    private void retry(Order order, String why) {
+        pausing.compute(order.marker.partition(), (_, others) -> {
+            List<Order> all = others == null ? pause(order, why) : others;
+            all.add(order.later());
+            return all;
+        });
+    }
+
+    /** Begins the pause of a partition; returns where to put what waits for its end. */
+    private List<Order> pause(Order first, String why) {
+        TopicPartition partition = first.marker.partition();
+        if (first.tries == LATE) {
+            LOG.log(
+                    Level.WARNING,
+                    "partition {0} has not taken the end of a transaction yet, and readers of committed records wait for it: {1}",
+                    partition,
+                    why);
+        }
+        CompletableFuture.delayedExecutor(first.pauseMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                .execute(() -> goOn(partition));
+        return new ArrayList<>();
+    }
+
+    private void goOn(TopicPartition partition) {
+        Optional.ofNullable(pausing.remove(partition)).ifPresent(waiting -> waiting.forEach(this::dispatch));
+    }
+
+    private void settle(Order order, Throwable fault) {
+        TopicPartition partition = order.marker.partition();
+        if (fault == null) {
+            troubled.remove(partition);
+            order.taken.complete(null);
+            return;
+        }
+        troubled.add(partition);
+        retry(order, String.valueOf(fault.getMessage()));
+    }
+
+    /** What waits for one broker. */
+    private final class Queue {
+        private final BrokerId broker;
+        private final ConcurrentLinkedQueue<Order> waiting = new ConcurrentLinkedQueue<>();
+        private final AtomicInteger workers = new AtomicInteger();
+
+        Queue(BrokerId broker) {
+            this.broker = broker;
+        }
+
+        void add(Order order) {
+            waiting.add(order);
+            work();
+        }
+
+        /** Has one more worker if there is something to do and may be one. */
+        private void work() {
+            int now = workers.get();
+            while (now < MOST_REQUESTS && !waiting.isEmpty()) {
+                if (workers.compareAndSet(now, now + 1)) {
+                    Thread.ofVirtual().name("markers-" + broker).start(this::empty);
+                    return;
+                }
+                now = workers.get();
+            }
+        }
+
+        private void empty() {
+            try {
+                for (List<Order> batch = take(); !batch.isEmpty(); batch = take()) {
+                    deliver(batch);
+                }
+            } finally {
+                workers.decrementAndGet();
+            }
+            work(); // for what came after the last look
+        }
+
+        /** Another broker may lead by now what has waited for one that does not answer. */
+        private List<Order> take() {
+            List<Order> batch = new ArrayList<>();
+            for (Order next : drain()) {
+                if (carrier.leader(next.marker.partition())
+                        .filter(broker::equals)
+                        .isPresent()) {
+                    batch.add(next);
+                } else {
+                    dispatch(next);
+                }
+            }
+            return batch;
+        }
+
+        /** One worker at a time: several that are answered at once would split what fits into one request. */
+        private synchronized List<Order> drain() {
+            List<Order> orders = new ArrayList<>();
+            while (orders.size() < MOST_MARKERS && !waiting.isEmpty()) {
+                orders.add(waiting.remove());
+            }
+            return orders;
+        }
+
+        private void deliver(List<Order> batch) {
+            List<CompletableFuture<Void>> written;
+            try {
+                written =
+                        carrier.write(broker, batch.stream().map(Order::marker).toList());
+            } catch (InterruptedException | RuntimeException e) {
+                batch.forEach(order -> settle(order, e));
+                return;
+            }
+            for (int i = 0; i < batch.size(); i++) {
+                Order order = batch.get(i);
+                var _ = written.get(i).whenComplete((done, fault) -> settle(order, fault));
+            }
+        }
+    }
+}

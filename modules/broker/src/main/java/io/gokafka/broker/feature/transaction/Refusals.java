@@ -1,0 +1,55 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.text.Printable;
+import java.util.Optional;
+
+/** The errors for producers that ask for what they may not do. */
+final class Refusals {
+    private Refusals() {}
+
+    /** The producer of a request, which has to be the present one. */
+    static TransactionalProducer present(
+            Optional<TransactionalProducer> stored, String transactionalId, ProducerIdentity asking) {
+        TransactionalProducer producer = stored.filter(p -> p.identity().id() == asking.id())
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNKNOWN_PRODUCER,
+                        "transactional id '" + Printable.text(transactionalId) + "' does not have producer id "
+                                + asking.id()
+                                + (stored.isEmpty() ? ", or any: it may have been unused for too long" : "")
+                                + "; start the producer anew"));
+        if (producer.identity().epoch() != asking.epoch()) {
+            throw fenced(producer);
+        }
+        return producer;
+    }
+
+    static RequestException fenced(TransactionalProducer producer) {
+        return new RequestException(
+                ErrorCode.PRODUCER_FENCED,
+                "producer '" + Printable.text(producer.transactionalId())
+                        + "' is refused: a newer instance has taken over, or its transaction was open for longer than its timeout of "
+                        + producer.timeoutMillis() + " ms");
+    }
+
+    static RequestException concurrent(TransactionalProducer producer) {
+        return new RequestException(
+                ErrorCode.CONCURRENT_TRANSACTIONS,
+                "the last transaction of '" + Printable.text(producer.transactionalId())
+                        + "' is still being ended; try again");
+    }
+
+    static RequestException state(TransactionalProducer producer, String refused) {
+        String last = switch (producer.state()) {
+            case EMPTY -> "it has begun no transaction";
+            case ONGOING -> "the partition is not in its open transaction";
+            case COMMITTING, COMMITTED -> "its last transaction was committed";
+            case ABORTING, ABORTED -> "its last transaction was aborted";
+        };
+        return new RequestException(
+                ErrorCode.INVALID_TRANSACTION_STATE,
+                "producer '" + Printable.text(producer.transactionalId()) + "' cannot " + refused + ": " + last);
+    }
+}

@@ -1,0 +1,42 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.RequestException;
+import java.time.Duration;
+
+/** Refuses requests that are malformed, whatever the state of their transaction. */
+final class RequestChecks {
+    /** The longest transactional id, in characters: it is in the key of each record about it. */
+    static final int LONGEST_ID = 4_000;
+
+    private RequestChecks() {}
+
+    static void check(InitProducer.Transactional request, Duration longest) {
+        checkId(request.id());
+        Duration timeout = request.timeout();
+        if (!timeout.isPositive() || timeout.compareTo(longest) > 0) {
+            throw new RequestException(
+                    ErrorCode.INVALID_TRANSACTION_TIMEOUT,
+                    "a transaction's timeout is 1 to " + longest.toMillis() + " ms (transaction-max-timeout), not "
+                            + timeout.toMillis());
+        }
+    }
+
+    static void check(JoinTransaction request) {
+        checkId(request.transactionalId());
+        if (request.partitions().isEmpty() && request.group().isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST, "neither a partition nor a group is named that joins the transaction");
+        }
+    }
+
+    static void checkId(String transactionalId) {
+        if (transactionalId.isEmpty() || transactionalId.length() > LONGEST_ID) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    "a transactional id has 1 to " + LONGEST_ID + " characters, not " + transactionalId.length());
+        }
+    }
+}

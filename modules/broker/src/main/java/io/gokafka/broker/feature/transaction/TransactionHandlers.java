@@ -1,0 +1,180 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DescribeTransaction;
+import io.gokafka.api.request.EndTransaction;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.FindTransactionCoordinator;
+import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.ListTransactions;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.WriteMarkers;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.request.BlockingHandler;
+import io.gokafka.broker.request.ClusterDirectory;
+import io.gokafka.broker.request.Failures;
+import io.gokafka.broker.request.ProducerIds;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.request.TopicCreation;
+import io.gokafka.broker.state.FeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** The handlers of transactions: they find the producer's coordinator and pass on. */
+public final class TransactionHandlers {
+    private static final CreateTopic TRANSACTIONS_TOPIC =
+            new CreateTopic(TransactionsState.TOPIC, 0, 0, Map.of(), false);
+    private static final CreateTopic OFFSETS_TOPIC =
+            new CreateTopic(TopicNames.CONSUMER_OFFSETS, 0, 0, Map.of(), false);
+
+    /** A partition that cannot commit does not hold up the answer about the others for longer. */
+    private static final long MARKER_SECONDS = 2;
+
+    /** A new cluster raises its level soon after its start, and the refusal for too low a level is fatal for Kafka's clients. */
+    private static final Duration LEVEL_RAISED_WITHIN = Duration.ofSeconds(3);
+
+    /** A client may know of a new topic before this broker does, and librdkafka aborts a transaction of which a part cannot join. */
+    private static final Duration TOPIC_KNOWN_WITHIN = Duration.ofSeconds(1);
+
+    private final ClusterMetadata metadata;
+    private final ClusterDirectory directory;
+    private final TopicCreation creation;
+    private final Failures failures;
+    private final ProducerIds ids;
+    private final TransactionParts transactions;
+    private final Predicate<RequestContext> isBroker;
+
+    public TransactionHandlers(
+            ClusterMetadata metadata,
+            ClusterDirectory directory,
+            TopicCreation creation,
+            Failures failures,
+            ProducerIds ids,
+            TransactionParts transactions,
+            Predicate<RequestContext> isBroker) {
+        this.metadata = metadata;
+        this.directory = directory;
+        this.creation = creation;
+        this.failures = failures;
+        this.ids = ids;
+        this.transactions = transactions;
+        this.isBroker = isBroker;
+    }
+
+    public void addTo(RequestRouter router) {
+        router.add(InitProducer.class, this::init);
+        router.add(
+                FindTransactionCoordinator.class,
+                (BlockingHandler<FindTransactionCoordinator, FindTransactionCoordinator.Result>) this::find);
+        router.add(JoinTransaction.class, this::join);
+        router.add(
+                EndTransaction.class,
+                (EndTransaction r, RequestContext c) ->
+                        coordinator(r.transactionalId()).end(r, this::newId));
+        router.add(
+                DescribeTransaction.class,
+                (DescribeTransaction r, RequestContext c) ->
+                        coordinator(r.transactionalId()).describe(r));
+        router.add(
+                ListTransactions.class, (BlockingHandler<ListTransactions, ListTransactions.Result>) (r, c) -> list());
+        router.add(WriteMarkers.class, this::write);
+    }
+
+    private CompletableFuture<InitProducer.Result> init(InitProducer request, RequestContext context) {
+        return request.transactional().isEmpty()
+                ? ids.handle(request, context)
+                : coordinator(request.transactional().get().id())
+                        .init(request.transactional().get(), this::newId);
+    }
+
+    private CompletableFuture<Long> newId() {
+        return ids.handle(new InitProducer(), RequestContext.LOCAL).thenApply(InitProducer.Result::producerId);
+    }
+
+    private FindTransactionCoordinator.Result find(FindTransactionCoordinator request, RequestContext context)
+            throws InterruptedException {
+        metadata.await(image -> image.level().includes(FeatureLevel.TRANSACTIONS), LEVEL_RAISED_WITHIN);
+        checkLevel();
+        if (metadata.image().topic(TransactionsState.TOPIC).isEmpty()) {
+            creation.ensureTransactionsTopic(TRANSACTIONS_TOPIC, context);
+        }
+        return new FindTransactionCoordinator.Result(transactions.coordinators().locate(request.transactionalId()));
+    }
+
+    /** Offsets may be committed in a transaction before any group has asked for its coordinator. */
+    private CompletableFuture<JoinTransaction.Result> join(JoinTransaction request, RequestContext context) {
+        TransactionCoordinator coordinator = coordinator(request.transactionalId());
+        boolean lacksOffsetsTopic = request.group().isPresent()
+                && metadata.image().topic(TopicNames.CONSUMER_OFFSETS).isEmpty();
+        if (!lacksOffsetsTopic && hasAll(metadata.image(), request.partitions())) {
+            return coordinator.join(request);
+        }
+        BlockingHandler<JoinTransaction, JoinTransaction.Result> waiting = (r, c) -> {
+            if (lacksOffsetsTopic) {
+                creation.ensureOffsetsTopic(OFFSETS_TOPIC, c);
+            }
+            metadata.await(image -> hasAll(image, r.partitions()), TOPIC_KNOWN_WITHIN);
+            return coordinator.join(r).join();
+        };
+        return waiting.handle(request, context);
+    }
+
+    private static boolean hasAll(ClusterImage image, List<TopicPartition> partitions) {
+        return partitions.stream()
+                .allMatch(p -> image.topic(p.topic())
+                        .filter(topic -> p.partition() < topic.partitionCount())
+                        .isPresent());
+    }
+
+    private ListTransactions.Result list() {
+        return new ListTransactions.Result(transactions.coordinators().listAll(TransactionCoordinator::list));
+    }
+
+    private CompletableFuture<WriteMarkers.Result> write(WriteMarkers request, RequestContext context) {
+        checkLevel();
+        if (request.markers().stream().anyMatch(marker -> marker.number() != 0) && !isBroker.test(context)) {
+            // A number that is too high would have all later markers of the producer taken for repetitions.
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST, "only a coordinator names the number of a transaction: leave it out");
+        }
+        List<CompletableFuture<Optional<Failure>>> written = request.markers().stream()
+                .map(marker -> transactions
+                        .markers()
+                        .write(marker)
+                        .copy()
+                        .orTimeout(MARKER_SECONDS, TimeUnit.SECONDS)
+                        .handle((done, fault) -> Optional.ofNullable(fault).map(this::failure)))
+                .toList();
+        return CompletableFuture.allOf(written.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> new WriteMarkers.Result(
+                        written.stream().map(CompletableFuture::join).toList()));
+    }
+
+    private Failure failure(Throwable fault) {
+        Throwable cause = fault instanceof CompletionException && fault.getCause() != null ? fault.getCause() : fault;
+        return cause instanceof java.util.concurrent.TimeoutException
+                ? Failure.of(ErrorCode.TIMEOUT, "the end of the transaction is not committed yet")
+                : failures.toRequestException(cause).failure();
+    }
+
+    private TransactionCoordinator coordinator(String transactionalId) {
+        checkLevel();
+        return transactions.coordinators().require(transactionalId);
+    }
+
+    private void checkLevel() {
+        directory.level().require(FeatureLevel.TRANSACTIONS, "transactions");
+    }
+}

@@ -1,0 +1,129 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.TransactionRef;
+import io.gokafka.broker.coordinator.CoordinatorErrors;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.partition.TransactionCheck;
+import io.gokafka.broker.peer.Peers;
+import io.gokafka.broker.text.Printable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+/**
+ * Asks the coordinators of transactions, here or on other brokers. While there is no coordinator, it tries again for two seconds.
+ *
+ * <p>Threading: safe for use by several threads; does not block.
+ */
+public final class TransactionQuestions implements TransactionCheck {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration ONE_TRY = Duration.ofSeconds(5);
+    private static final Duration PAUSE = Duration.ofMillis(20);
+
+    private final BrokerId self;
+    private final CoordinatorRuntime<TransactionCoordinator> coordinators;
+    private final Peers peers;
+
+    /** Made once for a broker. */
+    public TransactionQuestions(BrokerId self, CoordinatorRuntime<TransactionCoordinator> coordinators, Peers peers) {
+        this.self = self;
+        this.coordinators = coordinators;
+        this.peers = peers;
+    }
+
+    @Override
+    public CompletableFuture<Long> check(
+            TransactionRef transaction, ProducerIdentity producer, TopicPartition partition) {
+        JoinTransaction request = new JoinTransaction(
+                transaction.transactionalId(), producer, List.of(partition), Optional.empty(), !transaction.joins());
+        Optional<TransactionCoordinator> here = coordinators.find(transaction.transactionalId());
+        CompletableFuture<JoinTransaction.Result> answer = here.isEmpty()
+                ? search(request)
+                : here.get()
+                        .join(request)
+                        .exceptionallyCompose(
+                                fault -> isMisled(fault) ? search(request) : CompletableFuture.failedFuture(fault));
+        return answer.thenApply(result -> numberOf(result, partition));
+    }
+
+    private static long numberOf(JoinTransaction.Result result, TopicPartition partition) {
+        Failure failure = result.failures().get(partition);
+        if (failure == null) {
+            return result.number();
+        }
+        // The leader that asks has the partition, so the coordinator has not heard of it yet.
+        throw failure.code() == ErrorCode.UNKNOWN_PARTITION
+                ? new RequestException(
+                        ErrorCode.UNAVAILABLE, "the coordinator does not know " + partition + " yet; try again")
+                : failure.toException();
+    }
+
+    private CompletableFuture<JoinTransaction.Result> search(JoinTransaction request) {
+        CompletableFuture<JoinTransaction.Result> answer = new CompletableFuture<>();
+        Thread.ofVirtual().name("transaction-check").start(() -> {
+            try {
+                answer.complete(ask(request));
+            } catch (InterruptedException | RuntimeException e) {
+                answer.completeExceptionally(e);
+            }
+        });
+        return answer;
+    }
+
+    private JoinTransaction.Result ask(JoinTransaction request) throws InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                return askOnce(request);
+            } catch (RequestException e) {
+                if (!isMisled(e)) {
+                    throw e;
+                }
+                if (System.nanoTime() - deadline > 0) {
+                    throw new RequestException(
+                            ErrorCode.UNAVAILABLE,
+                            "the coordinator of producer '" + Printable.text(request.transactionalId())
+                                    + "' cannot be asked at the moment; try again: " + e.getMessage());
+                }
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    private JoinTransaction.Result askOnce(JoinTransaction request) throws InterruptedException {
+        Optional<TransactionCoordinator> here = coordinators.find(request.transactionalId());
+        if (here.isPresent()) {
+            try {
+                return here.get().join(request).get();
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RequestException refused
+                        ? refused
+                        : new CompletionException(e.getCause());
+            }
+        }
+        BrokerId broker = coordinators
+                .leaderOf(request.transactionalId())
+                .filter(b -> !b.equals(self))
+                .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, "it has no leader"));
+        return peers.ask(broker, request, ONE_TRY);
+    }
+
+    /** Whether the one that was asked is not the coordinator, or cannot be reached. */
+    private static boolean isMisled(Throwable fault) {
+        return CoordinatorErrors.cause(fault) instanceof RequestException refused
+                && switch (refused.code()) {
+                    case NOT_COORDINATOR, NO_LEADER, NOT_LEADER, UNAVAILABLE -> true;
+                    default -> false;
+                };
+    }
+}

@@ -1,0 +1,36 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.coordinator.CoordinatorType;
+import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.state.FeatureLevel;
+import java.util.function.Supplier;
+
+/**
+ * What coordinators of transactions need of their broker.
+ *
+ * @param settings how transactions are coordinated
+ * @param topics the cluster's topics
+ * @param clock the time
+ * @param level what may be written into the log of transactions
+ * @param markers tells partitions that transactions have ended
+ */
+public record TransactionServices(
+        TransactionSettings settings,
+        TopicView topics,
+        CoordinatorClock clock,
+        Supplier<FeatureLevel> level,
+        MarkerSender markers) {
+    /** The transaction coordinator, for a {@link CoordinatorRuntime}. */
+    public CoordinatorType<TransactionsState, TransactionCoordinator> coordinatorType() {
+        return new CoordinatorType<>(
+                "transactions",
+                "producer",
+                TransactionsState.TOPIC,
+                TransactionCoordinator.class,
+                clock.wall(),
+                () -> new TransactionsState(level),
+                context -> new TransactionCoordinator(context.operations(), this, context.leaderTerm()));
+    }
+}

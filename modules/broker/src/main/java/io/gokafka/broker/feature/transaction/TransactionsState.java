@@ -1,0 +1,131 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.record.Record;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.ReplicatedState;
+import io.gokafka.broker.state.StateRecord;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transactional producers of one partition of {@code __transaction_state}.
+ *
+ * <p>The image is a version (1), a count, and so many records as key and value, each behind its length: what a compacted log would hold.
+ * {@code ProducerCodec} describes the records.
+ *
+ * <p>Threading: one thread, as {@link ReplicatedState} says; what its methods return are views, to be used by that thread.
+ */
+public final class TransactionsState implements ReplicatedState {
+    /** The internal topic of which each partition has such a state. */
+    public static final String TOPIC = "__transaction_state";
+
+    private static final int IMAGE_VERSION = 1;
+
+    private final Supplier<FeatureLevel> level;
+    private final Map<String, TransactionalProducer> producers = new HashMap<>();
+
+    /** The producers that have a transaction which is open or being ended. */
+    private final Map<String, TransactionalProducer> open = new HashMap<>();
+
+    /**
+     * Without producers.
+     *
+     * @param level that of the cluster, as this broker knows it
+     */
+    public TransactionsState(Supplier<FeatureLevel> level) {
+        this.level = level;
+    }
+
+    @Override
+    public FeatureLevel level() {
+        return level.get();
+    }
+
+    /** {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the record. */
+    @Override
+    public void replay(Record record) {
+        byte[] key = record.key();
+        if (key == null) {
+            throw new IllegalStateException("the record at offset " + record.offset() + " has no key");
+        }
+        try {
+            apply(key, record.value());
+        } catch (RuntimeException e) {
+            throw new IllegalStateException("cannot read the record of a transaction at offset " + record.offset(), e);
+        }
+    }
+
+    @Override
+    public byte[] image() {
+        ByteWriter image = new ByteWriter().number(IMAGE_VERSION).number(producers.size());
+        for (TransactionalProducer producer : producers.values()) {
+            StateRecord bytes = ProducerCodec.encode(producer);
+            byte[] value = bytes.value();
+            if (value != null) {
+                image.bytes(bytes.key()).bytes(value);
+            }
+        }
+        return image.toBytes();
+    }
+
+    /** {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the image. */
+    @Override
+    public void restore(byte[] image) {
+        producers.clear();
+        open.clear();
+        if (image.length == 0) {
+            return;
+        }
+        try {
+            ByteReader from = new ByteReader(image);
+            long version = from.number();
+            if (version != IMAGE_VERSION) {
+                throw new IllegalArgumentException("unknown version of an image: " + version);
+            }
+            for (int left = from.length(); left > 0; left--) {
+                apply(from.bytes(), from.bytes());
+            }
+            from.end();
+        } catch (RuntimeException e) {
+            throw new IllegalStateException("cannot read the image of the transactions", e);
+        }
+    }
+
+    /** The producer of a transactional id. */
+    public Optional<TransactionalProducer> producer(String transactionalId) {
+        return Optional.ofNullable(producers.get(transactionalId));
+    }
+
+    /** All producers. */
+    public Collection<TransactionalProducer> producers() {
+        return Collections.unmodifiableCollection(producers.values());
+    }
+
+    /** The producers that have a transaction which is open or being ended. */
+    public Collection<TransactionalProducer> open() {
+        return Collections.unmodifiableCollection(open.values());
+    }
+
+    private void apply(byte[] key, byte @Nullable [] value) {
+        String id = ProducerCodec.id(key);
+        if (value == null) {
+            producers.remove(id);
+            open.remove(id);
+            return;
+        }
+        TransactionalProducer producer = ProducerCodec.decode(id, value);
+        producers.put(id, producer);
+        if (producer.isOpen()) {
+            open.put(id, producer);
+        } else {
+            open.remove(id);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.request.TransactionState;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.StateOperations;
+import io.gokafka.broker.text.Printable;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+
+/**
+ * What a coordinator does unasked: it tells partitions of ends that may not have reached them, aborts transactions that are open for too long, and
+ * forgets transactional ids that nobody uses.
+ *
+ * <p>Threading: {@link #run} is for any thread; the fields that are not final belong to the state's thread.
+ */
+final class Upkeep {
+    private static final System.Logger LOG = System.getLogger(Upkeep.class.getName());
+
+    /** How long after a transaction's end in all partitions that is stored, unless the producer's next transaction has stored it before. */
+    private static final Duration STORED_AFTER = Duration.ofSeconds(1);
+
+    private static final Duration EXPIRATION_CHECK = Duration.ofSeconds(30);
+
+    /** Many ids that expire together do not hold up requests. */
+    private static final int MOST_EXPIRED = 1_000;
+
+    private final StateOperations<TransactionsState> operations;
+    private final Ends ends;
+    private final TransactionSettings settings;
+    private final CoordinatorClock clock;
+    private final LongSupplier leading;
+    private final AtomicBoolean working = new AtomicBoolean();
+    private final Map<String, Deadline> deadlines = new HashMap<>();
+    private long term;
+    private long nextExpirationCheck;
+
+    /** When a transaction is aborted, on the steady clock. */
+    private record Deadline(long number, long nanos) {}
+
+    Upkeep(
+            StateOperations<TransactionsState> operations,
+            Ends ends,
+            TransactionSettings settings,
+            CoordinatorClock clock,
+            LongSupplier leading) {
+        this.operations = operations;
+        this.ends = ends;
+        this.settings = settings;
+        this.clock = clock;
+        this.leading = leading;
+        this.nextExpirationCheck = clock.nanos().getAsLong();
+    }
+
+    /** Does it once; completes, never with a failure, when it is done. */
+    CompletableFuture<Void> run() {
+        if (!operations.isLeaderReady() || !working.compareAndSet(false, true)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return operations
+                .readUnconfirmed(this::look)
+                .thenCompose(changes -> CompletableFuture.allOf(changes.stream()
+                        .map(change -> operations.decide(change.producer.transactionalId(), change::decide))
+                        .toArray(CompletableFuture<?>[]::new)))
+                .handle((done, fault) -> {
+                    working.set(false);
+                    if (fault != null) { // the next time
+                        LOG.log(
+                                Level.DEBUG,
+                                "the upkeep of transactions failed, and is tried again soon: {0}",
+                                fault.getMessage());
+                    }
+                    return null;
+                });
+    }
+
+    /**
+     * A change of a producer that nobody has changed since it was looked at.
+     *
+     * @param becomes what it becomes; empty: it is forgotten
+     */
+    private record Change(TransactionalProducer producer, Optional<TransactionalProducer> becomes) {
+        Decision<Boolean> decide(TransactionsState now) {
+            if (now.producer(producer.transactionalId())
+                    .filter(producer::equals)
+                    .isEmpty()) {
+                return Decision.unchanged(false);
+            }
+            return new Decision<>(
+                    List.of(becomes.map(ProducerCodec::encode)
+                            .orElseGet(() -> ProducerCodec.removal(producer.transactionalId()))),
+                    true);
+        }
+    }
+
+    /** On the state's thread. */
+    private List<Change> look(TransactionsState state) {
+        if (term != leading.getAsLong()) {
+            term = leading.getAsLong();
+            deadlines.clear();
+        }
+        long now = clock.wall().millis();
+        List<Change> changes = new ArrayList<>();
+        for (TransactionalProducer producer : state.open()) {
+            if (producer.state() == TransactionState.ONGOING) {
+                if (isOverdue(producer)) {
+                    LOG.log(
+                            Level.INFO,
+                            "the transaction of producer {0} is aborted: it was open for longer than its timeout of {1} ms",
+                            Printable.text(producer.transactionalId()),
+                            Long.toString(producer.timeoutMillis()));
+                    changes.add(new Change(producer, Optional.of(Ending.fence(producer, true, now))));
+                }
+            } else if (!ends.isTold(producer)) {
+                var _ = ends.tell(producer);
+            } else if (now - producer.lastUse() >= STORED_AFTER.toMillis()) {
+                changes.add(new Change(producer, Optional.of(producer.ended())));
+            }
+        }
+        deadlines
+                .keySet()
+                .removeIf(id -> state.producer(id)
+                        .filter(p -> p.state() == TransactionState.ONGOING)
+                        .isEmpty());
+        ends.forgetStored(state);
+        expire(state, now, changes);
+        return changes;
+    }
+
+    private boolean isOverdue(TransactionalProducer producer) {
+        long now = clock.nanos().getAsLong();
+        Deadline deadline = deadlines.compute(
+                producer.transactionalId(),
+                (_, last) -> last != null && last.number == producer.number()
+                        ? last
+                        : new Deadline(
+                                producer.number(),
+                                now
+                                        + Duration.ofMillis(producer.timeoutMillis())
+                                                .toNanos()));
+        return now - deadline.nanos >= 0;
+    }
+
+    private void expire(TransactionsState state, long now, List<Change> changes) {
+        if (clock.nanos().getAsLong() - nextExpirationCheck < 0) {
+            return;
+        }
+        nextExpirationCheck = clock.nanos().getAsLong() + EXPIRATION_CHECK.toNanos();
+        state.producers().stream()
+                .filter(p -> !p.isOpen()
+                        && now - p.lastUse() >= settings.expiration().toMillis())
+                .limit(MOST_EXPIRED)
+                .forEach(p -> changes.add(new Change(p, Optional.empty())));
+    }
+}

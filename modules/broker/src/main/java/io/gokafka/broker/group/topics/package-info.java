@@ -1,7 +1,0 @@
-/**
- * Which topics a subscription means: names, and patterns that clients send.
- */
-@NullMarked
-package io.gokafka.broker.group.topics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Counts what a broker does, writes it for Prometheus, and sets how much is logged. See {@code docs/monitoring.md}. */
-@NullMarked
-package io.gokafka.broker.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,237 @@
+package io.gokafka.broker.feature.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.LogId;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.TransactionRef;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorPartition;
+import io.gokafka.broker.coordinator.TopicMark;
+import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.fake.FakeConsensus;
+import io.gokafka.broker.fake.FakeGroup;
+import io.gokafka.broker.fake.MemoryDisk;
+import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.tck.consensus.Await;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Transactions in a partition of groups: with its log, and commits that take their time. */
+final class GroupPartitionTest {
+    private static final BrokerId SELF = new BrokerId("self");
+    private static final LogId LOG = new LogId("groups");
+    private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+    private static final TransactionMarker COMMITTED = new TransactionMarker(5, (short) 1, true, 1, 1);
+
+    private final MemoryDisk disk = new MemoryDisk();
+    private CoordinatorPartition<GroupCoordinator> partition = open();
+    private FakeGroup log = join();
+
+    private CoordinatorPartition<GroupCoordinator> open() {
+        GroupServices services = new GroupServices(
+                GroupSettings.from(Settings.defaults()),
+                new OneTopic(),
+                new CoordinatorClock(InstantSource.system(), System::nanoTime),
+                () -> FeatureLevel.NEWEST,
+                (transaction, producer, asking) -> CompletableFuture.completedFuture(1L));
+        return CoordinatorPartition.open(
+                services.coordinatorType(),
+                new TopicPartition(TopicNames.CONSUMER_OFFSETS, 0),
+                LOG,
+                disk.open(),
+                LogConfig.DEFAULT);
+    }
+
+    private FakeGroup join() {
+        FakeConsensus consensus = new FakeConsensus(SELF, true);
+        partition.replica().open(consensus, List.of(SELF), () -> true, () -> 0);
+        return consensus.group(LOG);
+    }
+
+    @BeforeEach
+    void awaitReady() {
+        Await.until(
+                "the coordinator is ready",
+                () -> partition
+                        .coordinator()
+                        .list()
+                        .handle((list, fault) -> fault == null)
+                        .join());
+    }
+
+    @AfterEach
+    void close() {
+        partition.close();
+    }
+
+    @Test
+    void offsetsThatAreStillBeingStoredWhenTheMarkerComesTakeEffect() {
+        log.holdCommits();
+        CompletableFuture<CommitOffsets.Result> commit = commit();
+        long before = log.status().commitIndex();
+        Await.until(
+                "the offsets are in the log",
+                () -> partition.replica().log().bounds().lastIndex() > before);
+        CompletableFuture<Void> ended = partition.endTransaction(COMMITTED);
+        assertEquals(Map.of(), offsets());
+        log.commitsAtOnce();
+        log.commit();
+        Await.result(commit);
+        Await.result(ended);
+        assertEquals(Map.of(PARTITION, 7L), offsets());
+    }
+
+    @Test
+    void theMarkerIsAnsweredOnceTheOffsetsAreReadable() {
+        Await.result(commit());
+        log.holdCommits();
+        CompletableFuture<Void> ended = partition.endTransaction(COMMITTED);
+        assertEquals(Map.of(), offsets());
+        assertFalse(ended.isDone());
+        log.commitsAtOnce();
+        Await.until("the marker is answered", () -> {
+            log.commit();
+            return ended.isDone();
+        });
+        assertEquals(Map.of(PARTITION, 7L), offsets());
+    }
+
+    /** It has nothing that waits, but the one that leads by now may have. */
+    @Test
+    void aLeaderThatHasBeenReplacedTakesNoMarker() {
+        log.becomeStale();
+        CompletableFuture<Void> ended = partition.endTransaction(COMMITTED);
+        RequestException refused = assertInstanceOf(
+                RequestException.class,
+                assertThrows(CompletionException.class, ended::join).getCause());
+        assertEquals(ErrorCode.NOT_LEADER, refused.code());
+    }
+
+    /** The marker is looked at before the new leader has replayed the offsets, and confirmed afterwards. */
+    @Test
+    void aMarkerThatComesWhileANewLeaderReplaysIsApplied() {
+        log.holdCommits();
+        long before = log.status().commitIndex();
+        var _ = commit();
+        Await.until(
+                "the offsets are in the log",
+                () -> partition.replica().log().bounds().lastIndex() > before);
+        log.follow(Optional.empty());
+        log.lead();
+        CompletableFuture<Void> ended;
+        try (Pause _ = new Pause()) {
+            ended = partition.endTransaction(COMMITTED);
+            log.commitsAtOnce();
+            log.commit();
+        }
+
+        Await.result(ended);
+        assertEquals(Map.of(PARTITION, 7L), offsets());
+    }
+
+    /** Holds the thread of the partition's state, so that what is asked meanwhile runs in the order of asking. */
+    private final class Pause implements AutoCloseable {
+        private final CompletableFuture<Boolean> over = new CompletableFuture<>();
+
+        Pause() {
+            Thread test = Thread.currentThread();
+            CompletableFuture<Boolean> holds;
+            do {
+                CompletableFuture<Boolean> attempt = new CompletableFuture<>();
+                holds = attempt;
+                var _ = partition.coordinator().waitingOffsets().thenRun(() -> {
+                    boolean isStateThread = !Thread.currentThread().equals(test);
+                    attempt.complete(isStateThread);
+                    if (isStateThread) {
+                        over.join();
+                    }
+                });
+            } while (!holds.join());
+        }
+
+        @Override
+        public void close() {
+            over.complete(true);
+        }
+    }
+
+    @Test
+    void whatWaitsForATransactionIsThereAfterARestart() {
+        Await.result(commit());
+        partition.close();
+        partition = open();
+        log = join();
+        awaitReady();
+        assertEquals(Map.of(), offsets());
+        Await.result(partition.endTransaction(COMMITTED));
+        assertEquals(Map.of(PARTITION, 7L), offsets());
+    }
+
+    private CompletableFuture<CommitOffsets.Result> commit() {
+        return partition
+                .coordinator()
+                .commit(new CommitOffsets(
+                        "readers",
+                        Optional.empty(),
+                        Map.of(PARTITION, CommittedOffset.of(7)),
+                        Optional.of(new CommitOffsets.InTransaction(
+                                new TransactionRef("copier", false), new ProducerIdentity(5, (short) 1)))));
+    }
+
+    private Map<TopicPartition, Long> offsets() {
+        FetchOffsets request = new FetchOffsets("readers", Optional.empty());
+        return Await.result(partition.coordinator().fetch(request)).offsets().entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().offset()));
+    }
+
+    private static final class OneTopic implements TopicView {
+        private final TopicMark mark = new TopicMark(new UUID(1, 1), 1);
+
+        @Override
+        public OptionalInt partitionCount(String topic) {
+            return OptionalInt.of(1);
+        }
+
+        @Override
+        public Optional<TopicMark> mark(String topic) {
+            return Optional.of(mark);
+        }
+
+        @Override
+        public boolean isGone(TopicMark topic) {
+            return false;
+        }
+
+        @Override
+        public Set<String> names() {
+            return Set.of(PARTITION.topic());
+        }
+    }
+}

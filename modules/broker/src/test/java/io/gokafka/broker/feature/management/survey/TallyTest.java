@@ -1,0 +1,166 @@
+package io.gokafka.broker.feature.management.survey;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.GroupState;
+import io.gokafka.api.request.ListReassignments.Reassignment;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.security.access.Authorizer;
+import io.gokafka.broker.security.audit.Audit;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class TallyTest {
+    private static final BrokerId A = new BrokerId("a");
+    private static final BrokerId B = new BrokerId("b");
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+    /** A broker whose replica has records of ten bytes up to an offset, and that coordinates a group at offset 40. */
+    private static DescribeUsage.Result usage(int uptimeSeconds, long end) {
+        return usage(uptimeSeconds, end, true);
+    }
+
+    private static DescribeUsage.Result usage(int uptimeSeconds, long end, boolean leads) {
+        return new DescribeUsage.Result(
+                "1",
+                Duration.ofSeconds(uptimeSeconds),
+                new DescribeUsage.Disk(100, 50, 1),
+                List.of(),
+                List.of(new DescribeUsage.Log(ORDERS, 10 * end, 0, end, leads)),
+                Map.of("orders", new DescribeUsage.Traffic((double) end, 10.0 * end, 0)),
+                List.of(new DescribeUsage.Group("billing", GroupState.EMPTY, 0, Map.of(ORDERS, 40L))));
+    }
+
+    private static Readings readings(long time, List<Reassignment> moves, Map<BrokerId, DescribeUsage.Result> usage) {
+        List<BrokerId> both = List.of(A, B);
+        List<BrokerId> alive = both.stream().filter(usage::containsKey).toList();
+        Metadata.Topic topic = new Metadata.Topic(
+                "orders",
+                new UUID(0, 1),
+                2,
+                Map.of(),
+                List.of(new Metadata.Partition(0, Optional.of(A), 1, both, alive)));
+        List<BrokerInfo> brokers = both.stream()
+                .map(id -> new BrokerInfo(id, both.indexOf(id) + 1, Map.of(), alive.contains(id)))
+                .toList();
+        return new Readings(
+                time, new Metadata.Result("c", brokers, Optional.of(A), both, List.of(topic), Map.of()), moves, usage);
+    }
+
+    private static Survey first(Map<BrokerId, DescribeUsage.Result> usage) {
+        return Tally.of(readings(1000, List.of(), usage), Map.of(), Survey.NONE);
+    }
+
+    private static List<Long> lags(Survey survey) {
+        return survey.groups().values().stream().map(GroupLag::lag).toList();
+    }
+
+    @Test
+    void lagGoesByTheReplicaThatKnowsMostAndIsNeverNegative() {
+        assertEquals(List.of(60L), lags(first(Map.of(A, usage(1, 100), B, usage(1, 70)))));
+        assertEquals(List.of(0L), lags(first(Map.of(A, usage(1, 30)))));
+    }
+
+    @Test
+    void ratesGoByUptimeAndARestartGivesNone() {
+        Survey survey = Tally.of(
+                readings(0, List.of(), Map.of(A, usage(12, 300), B, usage(1, 500))),
+                Map.of(A, usage(10, 100), B, usage(10, 100)),
+                Survey.NONE);
+
+        assertEquals(new DescribeUsage.Traffic(100, 1000, 0), survey.status().rates());
+    }
+
+    @Test
+    void brokerThatIsDownNeedsAttention() {
+        assertEquals(
+                List.of(),
+                first(Map.of(A, usage(1, 1), B, usage(1, 1))).status().attention());
+
+        List<String> attention = first(Map.of(A, usage(1, 1))).status().attention();
+        assertTrue(attention.getFirst().startsWith("Broker b is down"), attention::toString);
+        assertTrue(attention.getLast().startsWith("1 partition with a missing replica: orders-0"), attention::toString);
+    }
+
+    private static Denials denied(ResourceType type, String name) {
+        List<Acl> rules = List.of(new Acl(Acl.USER + "watcher", Acl.ANY, false, Operation.ALL, type, name, false));
+        return new Denials(
+                new Authorizer(
+                        SecurityMode.REQUIRED,
+                        Set.of(),
+                        () -> rules,
+                        new Audit(Optional.empty(), InstantSource.system())),
+                new RequestContext("http", "127.0.0.1:1").with(() -> "watcher"));
+    }
+
+    @Test
+    void onlyWhatARuleDeniesIsHidden() {
+        Survey survey = first(Map.of(A, usage(1, 100)));
+
+        assertEquals(survey, denied(ResourceType.TOPIC, "other").filter(survey));
+        assertEquals(
+                Map.of(), denied(ResourceType.GROUP, "billing").filter(survey).groups());
+        Denials orders = denied(ResourceType.TOPIC, "orders");
+        assertEquals(Map.of(), orders.filter(survey).topics());
+        assertEquals(List.of(0L), lags(orders.filter(survey)));
+        assertTrue(orders.status(survey)
+                .attention()
+                .getLast()
+                .startsWith("1 partition with a missing replica: (hidden). "));
+        List<Reassignment> moves = List.of(new Reassignment("orders", 0, List.of(A, B), List.of(B), List.of(A)));
+        Survey moving = Tally.of(readings(3000, moves, Map.of(A, usage(3, 110))), Map.of(), survey);
+        assertEquals(
+                1, denied(ResourceType.TOPIC, "other").status(moving).moves().size());
+        assertEquals(List.of(), orders.status(moving).moves());
+    }
+
+    @Test
+    void leaderThatHasLostItsMajorityDoesNotCount() {
+        assertEquals(0, first(Map.of(A, usage(1, 1, true))).status().counts().withoutLeader());
+        assertEquals(1, first(Map.of(A, usage(1, 1, false))).status().counts().withoutLeader());
+    }
+
+    @Test
+    void timeLeftOfAMoveGoesByHowFastTheGapCloses() {
+        Survey before = first(Map.of(A, usage(1, 100), B, usage(1, 0)));
+        List<Reassignment> moves = List.of(new Reassignment("orders", 0, List.of(A, B), List.of(B), List.of(A)));
+
+        Survey now = Tally.of(readings(3000, moves, Map.of(A, usage(3, 110), B, usage(3, 30))), Map.of(), before);
+
+        assertEquals(
+                List.of(new DescribeStatus.Move(ORDERS, List.of(B), 300, 1100, OptionalLong.of(8))),
+                now.status().moves());
+    }
+
+    @Test
+    void historyKeepsAPointEachTenSecondsAndForgetsTheOldest() {
+        History history = new History();
+        for (int second = 0; second <= 4000; second += 2) {
+            history.add(Tally.of(
+                    readings(1000L * second, List.of(), Map.of(A, usage(second, 40 + second))), Map.of(), Survey.NONE));
+        }
+
+        List<History.Point> lag = history.lag("billing");
+        assertEquals(180, lag.size());
+        assertEquals(new History.Point(2_210_000, 2210), lag.getFirst());
+        assertEquals(new History.Point(4_000_000, 4000), lag.getLast());
+    }
+}
