@@ -44,7 +44,7 @@ public final class BillOrders {
                     transaction.commit(); // the bills are written, and the orders read: both or neither
                     orders.forEach(order -> System.out.println("billed " + order.valueText()));
                 } catch (TransactionAbortedException | OperationTimeoutException e) {
-                    System.err.println("goes on behind the last committed transaction: " + e.getMessage());
+                    System.err.println("resumes after the last committed transaction: " + e.getMessage());
                 }
             }
         }

@@ -34,35 +34,45 @@ class ConfigReferenceTest {
         <!-- Generated from the configuration keys; a test compares it with them. After a change of a key, run
         %s -->
 
-        A broker needs no configuration: what is not set has the default below. Settings come from four sources; a later one
-        goes over an earlier one:
+        A broker needs no configuration. Each source of settings overrides the sources before it:
 
-        1. the **defaults** below;
-        2. the **configuration file**: the one that `--config FILE` names, or the environment's `GOKAFKA_CONFIG`; else
-           `/etc/gokafka/gokafka.properties`, or `conf/gokafka.properties` of the installation ([which of them](upgrading.md#configuration-and-data-outlive-the-installation)).
-           It has lines `key=value` in UTF-8; a line that begins with `#` is a comment. A value is everything behind the first
-           `=`, without the blanks around it: there are no quotes, escapes, or comments behind it. A key may stand there once;
-        3. the **environment**: `GOKAFKA_` and the key in upper case, with `_` for `-` and `.`, as `GOKAFKA_GRPC_ADDR` for
-           `grpc-addr`. (`GOKAFKA_JVM_OPTS` and `GOKAFKA_HEAP` are the launcher's, `GOKAFKA_CONFIG` names the file, `GOKAFKA_BOOTSTRAP_SERVER` and
-           `GOKAFKA_DEBUG` the command line's, and no settings; nor is `GOKAFKA_HOME`, or what Kubernetes sets of a service whose name begins with `gokafka`);
-        4. the **command line**: `--set KEY=VALUE`, and the flags that are short for it, as `--id`.
+        1. The **defaults** below.
+        2. The **configuration file**.
+        3. The **environment**: `GOKAFKA_` and the key in upper case, with `_` for `-` and `.`. So `GOKAFKA_GRPC_ADDR` sets `grpc-addr`.
+        4. The **command line**: `--set KEY=VALUE`, and then flags such as `--id`.
 
-        A key that does not exist and a value that is not allowed stop the start, with the key, the value, what is allowed and
-        the place it came from. Sizes are bytes, or have a unit (`64KiB`, `16MiB`, `1GiB`); times have one (`250ms`, `10s`, `5m`,
-        `2h`, `7d`), without it they are milliseconds. A plain number that can only be a slip is refused: below 1000 for a
-        time whose default is above ten seconds, below 1024 for a size whose default is 1 MiB or more, 0 excepted. With its
-        unit (`7ms`, `16B`) it is taken. An empty value of a key that is unset by default leaves it unset.
+        An unknown key or an invalid value stops the start. These variables are not settings: `GOKAFKA_HEAP`, `GOKAFKA_JVM_OPTS`,
+        `GOKAFKA_HOME`, `GOKAFKA_CONFIG`, `GOKAFKA_BOOTSTRAP_SERVER`, `GOKAFKA_DEBUG`, and those that Kubernetes sets for a service.
+        A plugin's keys exist only while `storage`, `consensus` or `transports` selects the plugin.
 
-        Plugins bring keys of their own. Those of the plugins in the image are below; they exist only while their plugin is chosen
-        by `storage`, `consensus` or `transports`.
+        ## The configuration file
+
+        A broker reads only the first of these files:
+
+        1. the file of `--config FILE`;
+        2. the file of `GOKAFKA_CONFIG`;
+        3. `/etc/gokafka/gokafka.properties`, if the broker's user may read it and the installation's own file sets nothing;
+        4. the installation's `conf/gokafka.properties`.
+
+        The file has `key=value` lines in UTF-8, each key once. A line that begins with `#` is a comment. A value is everything after
+        the first `=`, trimmed; there are no quotes, escapes or trailing comments. `${config-dir}` in a value is replaced by the file's
+        directory, as in `tls-ca-file=${config-dir}/ca.pem`.
+
+        ## Values
+
+        - A size is in bytes, or has a unit: `64KiB`, `16MiB`, `1GiB`.
+        - A time is in milliseconds, or has a unit: `250ms`, `10s`, `5m`, `2h`, `7d`.
+        - A small number without a unit is refused as a likely mistake: below 1000 for a time whose default is above ten seconds, and
+          below 1024 for a size whose default is 1 MiB or more. `0`, `7ms` and `16B` are accepted.
+        - An empty value leaves a key unset, if the key is unset by default.
         """.formatted(REWRITE);
 
     private static final String PROPERTIES = """
         gokafka's configuration: every key, explained, with its default. A key is set by removing the # before it.
 
-        A broker reads this file, or the one that --config names. Environment variables (GOKAFKA_GRPC_ADDR for grpc-addr) go over \
-        the file, and --set KEY=VALUE and flags over both. Sizes may have a unit (64KiB, 16MiB, 1GiB); times have one (250ms, \
-        10s, 5m, 2h, 7d). There are no comments behind a value.
+        A broker reads this file, or the one that --config names. Environment variables (GOKAFKA_GRPC_ADDR for grpc-addr) override \
+        the file, and --set KEY=VALUE and flags override both. Sizes may have a unit (64KiB, 16MiB, 1GiB); times have one (250ms, \
+        10s, 5m, 2h, 7d). A value cannot have a trailing comment. ${config-dir} in a value is replaced by this file's directory.
         """;
 
     @Test
