@@ -1,0 +1,164 @@
+package io.gokafka.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Every page and heading that the manual, a message or a comment names exists. */
+class ManualLinksTest {
+    private static final Path ROOT = root();
+    private static final Path DOCS = ROOT.resolve("docs");
+
+    /** This page lies at the top of the archive, beside a copy of the manual. */
+    private static final Path IMAGE_README = ROOT.resolve("distribution/src/image/README.md");
+
+    private static final List<String> SOURCE_FOLDERS =
+            List.of("modules", "distribution", "verification", "examples", "benchmarks", ".ci");
+    private static final Set<String> GENERATED_FOLDERS = Set.of("target", "node_modules");
+    private static final Pattern SOURCE_FILE = Pattern.compile("[^.]+|.+\\.(java|proto|xml|sh|properties|yml|json|js)");
+
+    private static final Pattern FENCED_CODE = Pattern.compile("(?ms)^```.*?^```");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
+    private static final Pattern PAGE_IN_SOURCE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
+
+    @Test
+    void linksOfThePagesLeadToFilesAndHeadings() throws IOException {
+        List<Link> links = new ArrayList<>(links(IMAGE_README, RELATIVE_LINK, ROOT));
+        for (Path page : pages()) {
+            links.addAll(links(page, RELATIVE_LINK, page.resolveSibling("")));
+        }
+        assertNoneBroken(links);
+    }
+
+    @Test
+    void pagesThatTheSourcesNameExist() throws IOException {
+        List<Link> links = new ArrayList<>(links(ROOT.resolve("pom.xml"), PAGE_IN_SOURCE, ROOT));
+        for (String folder : SOURCE_FOLDERS) {
+            for (Path file : filesBelow(ROOT.resolve(folder))) {
+                if (SOURCE_FILE.matcher(name(file)).matches()) {
+                    links.addAll(links(file, PAGE_IN_SOURCE, ROOT));
+                }
+            }
+        }
+        assertNoneBroken(links);
+    }
+
+    @Test
+    void indexListsEveryPage() throws IOException {
+        Path index = DOCS.resolve("README.md");
+        List<Path> listed =
+                links(index, RELATIVE_LINK, DOCS).stream().map(Link::file).toList();
+
+        List<Path> unlisted = pagesIn(DOCS).stream()
+                .filter(page -> !page.equals(index) && !listed.contains(page))
+                .toList();
+
+        assertEquals(List.of(), unlisted, "add these pages to " + index);
+    }
+
+    /** A link in the file {@code source}. The anchor is empty when the link names no heading. */
+    private record Link(Path source, Path file, String anchor) {
+        static Link parse(Path source, Path base, String target) {
+            String[] parts = target.split("#", 2);
+            Path file = parts[0].isEmpty() ? source : base.resolve(parts[0]).normalize();
+            return new Link(source, file, parts.length == 2 ? parts[1] : "");
+        }
+
+        boolean works() throws IOException {
+            return Files.exists(file) && (anchor.isEmpty() || anchors(file).contains(anchor));
+        }
+
+        @Override
+        public String toString() {
+            return ROOT.relativize(source) + " -> " + ROOT.relativize(file) + (anchor.isEmpty() ? "" : "#" + anchor);
+        }
+    }
+
+    private static void assertNoneBroken(List<Link> links) throws IOException {
+        assertFalse(links.isEmpty(), "no link was found");
+        List<Link> broken = new ArrayList<>();
+        for (Link link : links) {
+            if (!link.works()) {
+                broken.add(link);
+            }
+        }
+        assertEquals(List.of(), broken, "these files or headings do not exist");
+    }
+
+    private static List<Link> links(Path source, Pattern pattern, Path base) throws IOException {
+        return pattern.matcher(text(source))
+                .results()
+                .map(found -> Link.parse(source, base, found.group(1)))
+                .toList();
+    }
+
+    /** As GitHub makes them: lower case, without punctuation, and with a hyphen for each space. */
+    private static List<String> anchors(Path page) throws IOException {
+        return HEADING.matcher(FENCED_CODE.matcher(text(page)).replaceAll(""))
+                .results()
+                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+                .map(heading -> heading.replaceAll("[^\\w -]", "").replace(' ', '-'))
+                .toList();
+    }
+
+    private static List<Path> pages() throws IOException {
+        return Stream.concat(pagesIn(ROOT).stream(), filesBelow(DOCS).stream().filter(ManualLinksTest::isPage))
+                .toList();
+    }
+
+    private static List<Path> pagesIn(Path folder) throws IOException {
+        return entries(folder).stream().filter(ManualLinksTest::isPage).toList();
+    }
+
+    private static List<Path> filesBelow(Path folder) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path entry : entries(folder)) {
+            if (!Files.isDirectory(entry)) {
+                files.add(entry);
+            } else if (!GENERATED_FOLDERS.contains(name(entry))) {
+                files.addAll(filesBelow(entry));
+            }
+        }
+        return files;
+    }
+
+    private static List<Path> entries(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        }
+    }
+
+    private static boolean isPage(Path file) {
+        return name(file).endsWith(".md");
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+
+    /** Links are ASCII, and this charset decodes any bytes. */
+    private static String text(Path file) throws IOException {
+        return Files.readString(file, StandardCharsets.ISO_8859_1);
+    }
+
+    private static Path root() {
+        Path folder = Path.of("").toAbsolutePath();
+        while (!Files.isDirectory(folder.resolve("distribution/src/image"))) {
+            folder = Optional.ofNullable(folder.getParent()).orElseThrow();
+        }
+        return folder;
+    }
+}
