@@ -15,6 +15,7 @@ module io.gokafka.transport.grpc {
     requires io.netty.buffer;
     requires io.netty.common;
     requires io.netty.codec;
+    requires io.netty.codec.http2; // MessageCounter sees the frames that gRPC buffers
     requires io.netty.handler;
     requires io.netty.transport;
     requires java.logging; // gRPC and netty log stack traces of what strangers send: QuietLogs
