@@ -2,14 +2,10 @@ package io.gokafka.api.tls;
 
 import io.gokafka.api.security.Tls;
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSession;
 
 /**
  * A server's {@link SSLEngine} that does one handshake, and bounds the work that a peer can cause after it. {@code unwrap} throws {@link
@@ -17,7 +13,7 @@ import javax.net.ssl.SSLSession;
  *
  * <p><b>Threading.</b> One thread may unwrap while another wraps.
  */
-public final class GuardedEngine extends SSLEngine {
+public final class GuardedEngine extends ForwardingEngine {
     /** So many records without data may come at once. A peer earns another one with each second, and with each 16 KiB of data. */
     static final int MOST_EMPTY_RECORDS = 128;
 
@@ -27,7 +23,6 @@ public final class GuardedEngine extends SSLEngine {
     /** One record can hold many key updates, so a long record counts as several. */
     private static final int EMPTY_RECORD_BYTES = 128;
 
-    private final SSLEngine engine;
     private final LongSupplier nanos;
     private volatile boolean isEstablished;
 
@@ -42,8 +37,7 @@ public final class GuardedEngine extends SSLEngine {
     }
 
     GuardedEngine(SSLEngine engine, LongSupplier nanos) {
-        super(engine.getPeerHost(), engine.getPeerPort());
-        this.engine = engine;
+        super(engine);
         this.nanos = nanos;
         lastEmptyNanos = nanos.getAsLong();
     }
@@ -54,7 +48,7 @@ public final class GuardedEngine extends SSLEngine {
         if (wasEstablished && source.hasRemaining() && source.get(source.position()) == Tls.FIRST_BYTE) {
             throw new SSLException("renegotiation is refused: it could change who the peer is");
         }
-        SSLEngineResult result = noted(engine.unwrap(source, targets, offset, length));
+        SSLEngineResult result = noted(super.unwrap(source, targets, offset, length));
         dataBytes += result.bytesProduced();
         if (wasEstablished && result.bytesConsumed() > 0 && result.bytesProduced() == 0) {
             countEmpty(result.bytesConsumed());
@@ -76,7 +70,7 @@ public final class GuardedEngine extends SSLEngine {
 
     @Override
     public SSLEngineResult wrap(ByteBuffer[] sources, int offset, int length, ByteBuffer target) throws SSLException {
-        return noted(engine.wrap(sources, offset, length, target));
+        return noted(super.wrap(sources, offset, length, target));
     }
 
     private SSLEngineResult noted(SSLEngineResult result) {
@@ -84,152 +78,5 @@ public final class GuardedEngine extends SSLEngine {
             isEstablished = true;
         }
         return result;
-    }
-
-    // All else is the engine's.
-
-    @Override
-    public Runnable getDelegatedTask() {
-        return engine.getDelegatedTask();
-    }
-
-    @Override
-    public void closeInbound() throws SSLException {
-        engine.closeInbound();
-    }
-
-    @Override
-    public boolean isInboundDone() {
-        return engine.isInboundDone();
-    }
-
-    @Override
-    public void closeOutbound() {
-        engine.closeOutbound();
-    }
-
-    @Override
-    public boolean isOutboundDone() {
-        return engine.isOutboundDone();
-    }
-
-    @Override
-    public String[] getSupportedCipherSuites() {
-        return engine.getSupportedCipherSuites();
-    }
-
-    @Override
-    public String[] getEnabledCipherSuites() {
-        return engine.getEnabledCipherSuites();
-    }
-
-    @Override
-    public void setEnabledCipherSuites(String[] suites) {
-        engine.setEnabledCipherSuites(suites);
-    }
-
-    @Override
-    public String[] getSupportedProtocols() {
-        return engine.getSupportedProtocols();
-    }
-
-    @Override
-    public String[] getEnabledProtocols() {
-        return engine.getEnabledProtocols();
-    }
-
-    @Override
-    public void setEnabledProtocols(String[] protocols) {
-        engine.setEnabledProtocols(protocols);
-    }
-
-    @Override
-    public SSLSession getSession() {
-        return engine.getSession();
-    }
-
-    @Override
-    public SSLSession getHandshakeSession() {
-        return engine.getHandshakeSession();
-    }
-
-    @Override
-    public void beginHandshake() throws SSLException {
-        engine.beginHandshake();
-    }
-
-    @Override
-    public SSLEngineResult.HandshakeStatus getHandshakeStatus() {
-        return engine.getHandshakeStatus();
-    }
-
-    @Override
-    public void setUseClientMode(boolean mode) {
-        engine.setUseClientMode(mode);
-    }
-
-    @Override
-    public boolean getUseClientMode() {
-        return engine.getUseClientMode();
-    }
-
-    @Override
-    public void setNeedClientAuth(boolean need) {
-        engine.setNeedClientAuth(need);
-    }
-
-    @Override
-    public boolean getNeedClientAuth() {
-        return engine.getNeedClientAuth();
-    }
-
-    @Override
-    public void setWantClientAuth(boolean want) {
-        engine.setWantClientAuth(want);
-    }
-
-    @Override
-    public boolean getWantClientAuth() {
-        return engine.getWantClientAuth();
-    }
-
-    @Override
-    public void setEnableSessionCreation(boolean flag) {
-        engine.setEnableSessionCreation(flag);
-    }
-
-    @Override
-    public boolean getEnableSessionCreation() {
-        return engine.getEnableSessionCreation();
-    }
-
-    @Override
-    public SSLParameters getSSLParameters() {
-        return engine.getSSLParameters();
-    }
-
-    @Override
-    public void setSSLParameters(SSLParameters parameters) {
-        engine.setSSLParameters(parameters);
-    }
-
-    @Override
-    public String getApplicationProtocol() {
-        return engine.getApplicationProtocol();
-    }
-
-    @Override
-    public String getHandshakeApplicationProtocol() {
-        return engine.getHandshakeApplicationProtocol();
-    }
-
-    @Override
-    public void setHandshakeApplicationProtocolSelector(BiFunction<SSLEngine, List<String>, String> selector) {
-        engine.setHandshakeApplicationProtocolSelector(selector);
-    }
-
-    @Override
-    public BiFunction<SSLEngine, List<String>, String> getHandshakeApplicationProtocolSelector() {
-        return engine.getHandshakeApplicationProtocolSelector();
     }
 }

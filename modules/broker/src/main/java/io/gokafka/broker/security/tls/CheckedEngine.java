@@ -1,5 +1,6 @@
 package io.gokafka.broker.security.tls;
 
+import io.gokafka.api.tls.ForwardingEngine;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -17,8 +18,9 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An engine that fails once the peer's certificate is no longer valid. The peer then connects again, with its new certificate if it has
- * one. This holds between brokers and for HTTP/2, whose streams outlast a login. Kafka and HTTP/1 check the session for each request.
+ * An engine that fails once the peer's certificate {@linkplain PeerCertificate#problem has ended}. The peer then connects again, with
+ * its new certificate if it has one. This holds between brokers and for HTTP/2, whose streams outlast a login. Kafka and HTTP/1 check
+ * the session for each request.
  *
  * <p>Brokers and clients share the gRPC and HTTP ports, and may need different certificates. So a broker that calls another broker offers one more
  * protocol by ALPN (RFC 7301). That protocol is never chosen, and gives no right.

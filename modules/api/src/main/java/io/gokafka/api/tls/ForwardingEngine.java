@@ -1,4 +1,4 @@
-package io.gokafka.broker.security.tls;
+package io.gokafka.api.tls;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -10,11 +10,12 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** An engine that passes every call to another engine. */
-abstract class ForwardingEngine extends SSLEngine {
+/** An engine that passes every call to another engine. Threading: as that engine. */
+public abstract class ForwardingEngine extends SSLEngine {
     private final SSLEngine engine;
 
-    ForwardingEngine(SSLEngine engine) {
+    /** Takes the engine that does the work. */
+    protected ForwardingEngine(SSLEngine engine) {
         super(engine.getPeerHost(), engine.getPeerPort());
         this.engine = engine;
     }
