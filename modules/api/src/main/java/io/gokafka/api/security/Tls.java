@@ -8,7 +8,7 @@ import javax.net.ssl.SSLEngine;
  * A broker's certificate and trust. Both contexts stay the same objects when the files change: new connections get the new certificate.
  *
  * <p>An engine between brokers, and an engine that has agreed on HTTP/2, fails with an {@code SSLException} once the peer's certificate is
- * no longer valid. For other connections {@link Session#ended} tells that.
+ * no longer valid. For other connections {@link Session#ended} tells that. The expiry of a broker's certificate ends no open connection.
  *
  * @param clients for ports of clients; trusts each certificate of the configured authorities that is not revoked
  * @param brokers for both ends of connections between brokers; trusts only the certificates of brokers

@@ -63,7 +63,7 @@ public final class Certificates {
 
     private final Settings settings;
     private final InstantSource clock;
-    private final WatchedFiles<List<X509CRL>> revocations;
+    private final List<WatchedFiles<List<X509CRL>>> revocations;
     private final WatchedFiles<Authorities> ofClients;
     private final WatchedFiles<OfBrokers> ofBrokers;
     private final WatchedFiles<Optional<OwnCertificate>> forClients;
@@ -77,11 +77,9 @@ public final class Certificates {
         this.settings = settings;
         this.clock = clock;
         TlsFiles files = new TlsFiles(settings);
-        revocations = new WatchedFiles<>(
-                files::revocations,
-                all -> all.stream()
-                        .flatMap(file -> file.revocationLists().stream())
-                        .toList());
+        revocations = files.revocations().stream()
+                .map(reader -> new WatchedFiles<>(reader, Certificates::listsIn))
+                .toList();
         ofClients = new WatchedFiles<>(
                 () -> files.read(SecurityKeys.CLIENTS_AUTHORITIES).stream().toList(),
                 all -> all.isEmpty() ? Authorities.NONE : Authorities.of(all.getFirst()));
@@ -92,6 +90,10 @@ public final class Certificates {
                 new CurrentContext(() -> current().clients(), engine -> checked(engine, CheckedEngine.Use.CLIENTS)),
                 new CurrentContext(() -> current().brokers(), engine -> checked(engine, useBetweenBrokers())));
         warnOfAuthorities();
+    }
+
+    private static List<X509CRL> listsIn(List<KeyFile> files) {
+        return files.stream().flatMap(file -> file.revocationLists().stream()).toList();
     }
 
     /** The contexts. */
@@ -124,9 +126,12 @@ public final class Certificates {
 
     /** Takes over files that have changed. Broken files leave the earlier ones in use. */
     public void reload() {
-        List<Boolean> changes =
-                List.of(revocations.reload(), ofClients.reload(), ofBrokers.reload(), forClients.reload());
-        if (changes.contains(true)) {
+        boolean hasChanged = false;
+        for (WatchedFiles<?> each : Stream.concat(revocations.stream(), Stream.of(ofClients, ofBrokers, forClients))
+                .toList()) {
+            hasChanged |= each.reload();
+        }
+        if (hasChanged) {
             inUse.set(fromFiles());
             LOG.log(Level.INFO, "new TLS files are in use; the certificate expires at {0}", expiry());
             refusalOf(current().own(), current().trust()).ifPresent(why -> LOG.log(Level.ERROR, "{0}", why));
@@ -192,11 +197,13 @@ public final class Certificates {
                 brokers.own().chain(),
                 brokers.authorities().certificates(),
                 ofClients.value().certificates(),
-                new Revocations(Stream.of(
-                                revocations.value(),
-                                brokers.authorities().lists(),
-                                ofClients.value().lists())
+                new Revocations(Stream.concat(
+                                revocations.stream().map(WatchedFiles::value),
+                                Stream.of(
+                                        brokers.authorities().lists(),
+                                        ofClients.value().lists()))
                         .flatMap(List::stream)
+                        .distinct()
                         .toList()));
     }
 

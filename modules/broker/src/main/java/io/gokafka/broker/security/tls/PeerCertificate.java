@@ -2,6 +2,7 @@ package io.gokafka.broker.security.tls;
 
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,9 @@ import java.util.Optional;
 /**
  * The certificate of one connection's peer, for as long as the connection or a session lasts. The chain is checked again only when the
  * TLS files have changed or a certificate has expired.
+ *
+ * <p>The dates of a broker's certificate count only when the broker shows it, as in Kafka. All connections between brokers would else end
+ * at one moment, weeks after a renewal, and leaders would be elected anew. A revocation ends such a connection at any time.
  *
  * <p>Threading: safe for use by several threads; nothing waits.
  */
@@ -26,6 +30,7 @@ public final class PeerCertificate {
     private final List<X509Certificate> chain;
     private final Source source;
     private final InstantSource clock;
+    private final Instant shownAt;
     private final boolean isBroker;
     private volatile Checked checked;
 
@@ -33,12 +38,13 @@ public final class PeerCertificate {
         this.chain = chain;
         this.source = source;
         this.clock = clock;
+        shownAt = clock.instant();
         Trust trust = source.trust();
         boolean isOfBroker = false;
         try {
-            Trust.Valid valid = trust.check(chain, clock.instant());
+            Trust.Valid valid = trust.check(chain, shownAt);
             isOfBroker = trust.whyNoBroker(chain.getFirst(), valid).isEmpty();
-            checked = new Checked(trust, valid.untilMillis(), Optional.empty());
+            checked = new Checked(trust, isOfBroker ? Long.MAX_VALUE : valid.untilMillis(), Optional.empty());
         } catch (CertificateException e) {
             checked = failed(trust, e);
         }
@@ -55,7 +61,7 @@ public final class PeerCertificate {
         return isBroker;
     }
 
-    /** Why the certificate is not valid now, if it is not: it has expired, it is revoked, or its authority was taken out. That is final. */
+    /** Why the certificate has ended, if it has: it is revoked, its authority was taken out, or it is a user's and has expired. That is final. */
     @SuppressWarnings("ReferenceEquality") // new files make a new object
     public Optional<String> problem() {
         Checked last = checked;
@@ -70,13 +76,14 @@ public final class PeerCertificate {
     /** The names are not compared again: while brokers take new certificates one after the other, their names may differ. */
     private Checked checkAgain(Trust trust) {
         try {
-            Trust.Valid valid = trust.check(chain, clock.instant());
+            if (!isBroker) {
+                return new Checked(trust, trust.check(chain, clock.instant()).untilMillis(), Optional.empty());
+            }
+            Trust.Valid valid = trust.checkPath(chain, shownAt);
             return new Checked(
                     trust,
-                    valid.untilMillis(),
-                    isBroker && !valid.isOfBrokersAuthority()
-                            ? trust.whyNoBroker(certificate(), valid)
-                            : Optional.empty());
+                    Long.MAX_VALUE,
+                    valid.isOfBrokersAuthority() ? Optional.empty() : trust.whyNoBroker(certificate(), valid));
         } catch (CertificateException e) {
             return failed(trust, e);
         }

@@ -8,9 +8,10 @@ import io.gokafka.broker.config.SecurityKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /** Reads the TLS files that the settings name. All methods throw {@link ConfigException} when a file cannot be read. For one thread. */
 public final class TlsFiles {
@@ -47,17 +48,21 @@ public final class TlsFiles {
         return certificate.map(file -> List.of(file, key.orElse(file))).orElse(List.of());
     }
 
-    /** The files of revocation lists. A file that was in use must stay: else a moment without it would undo the revocations. */
-    List<KeyFile> revocations() {
-        List<Path> named = settings.get(SecurityKeys.REVOCATIONS);
+    /** A reader for each file of revocation lists, so that a broken file holds up no other file. */
+    List<Supplier<List<KeyFile>>> revocations() {
+        List<Supplier<List<KeyFile>>> readers = new ArrayList<>();
+        settings.get(SecurityKeys.REVOCATIONS).forEach(file -> readers.add(() -> List.of(KeyFile.read(file, ""))));
+        readers.add(this::revoked);
+        return readers;
+    }
+
+    /** A file that was in use must stay: else a moment without it would undo the revocations. */
+    private List<KeyFile> revoked() {
         Optional<Path> beside = settings.get(SecurityKeys.AUTHORITIES)
                 .map(file -> file.resolveSibling(REVOKED))
                 .filter(file -> hasSeenRevoked || Files.exists(file));
         hasSeenRevoked = beside.isPresent();
-        return Stream.concat(named.stream(), beside.stream())
-                .distinct()
-                .map(file -> KeyFile.read(file, ""))
-                .toList();
+        return beside.map(file -> KeyFile.read(file, "")).stream().toList();
     }
 
     private KeyFile needed(ConfigKey<Optional<Path>> key) {

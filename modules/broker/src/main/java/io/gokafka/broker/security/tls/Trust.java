@@ -141,6 +141,15 @@ final class Trust {
     private Valid judge(List<X509Certificate> chain, Instant now) throws CertificateException {
         checkDates(chain.getFirst(), now);
         checkByTheJdk(chain, now);
+        return checkPath(chain, now);
+    }
+
+    /**
+     * Checks the authority and the revocations of a chain that {@link #check} has taken before.
+     *
+     * @param now the time at which the dates of the certificates must be valid; it may be in the past
+     */
+    Valid checkPath(List<X509Certificate> chain, Instant now) throws CertificateException {
         Optional<List<X509Certificate>> toBrokers = path(chain, ofBrokers, now);
         List<X509Certificate> path = toBrokers.or(() -> path(chain, ofAll, now)).orElse(List.of());
         if (path.isEmpty()) {

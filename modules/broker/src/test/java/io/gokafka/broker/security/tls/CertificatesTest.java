@@ -247,6 +247,53 @@ class CertificatesTest {
     }
 
     @Test
+    void brokersKeepTheirConnectionsWhenTheEarlierCertificateExpiresButNotWhenItIsRevoked() throws Exception {
+        Broker one = new Broker("broker");
+        Broker two = new Broker("broker");
+        SSLContext earlier = client("broker");
+        Link call = one.calledBy(two);
+        Session caller = one.session(call);
+        List<Link> links = List.of(one.replicateWith(two), call);
+        openssl.run("""
+                cp broker.pem earlier.pem
+                issue broker ca '/OU=gokafka brokers/CN=broker' 200 subjectAltName=DNS:node.example.org
+                """);
+        one.certificates.reload();
+        two.certificates.reload();
+
+        later = Duration.ofDays(101);
+        for (String change : List.of("true", "revoke ann ca; cp ca.crl revoked.pem")) {
+            openssl.run(change);
+            one.certificates.reload();
+            for (Link link : links) {
+                link.exchange();
+            }
+            assertEquals(Optional.empty(), caller.ended());
+        }
+        assertRefused("has expired", () -> one.login(earlier));
+
+        openssl.run("revoke earlier ca; cp ca.crl revoked.pem");
+        one.certificates.reload();
+        for (Link link : links) {
+            assertRefused("is revoked", link::exchange);
+        }
+        assertTrue(caller.ended().isPresent());
+        one.replicateWith(two);
+    }
+
+    @Test
+    void aBrokenListHoldsUpNoOtherList() throws Exception {
+        openssl.run("issue bob ca /CN=bob 10; revoke bob ca; mv ca.crl company.crl; rm ca.index");
+        Broker broker = new Broker("broker", "tls-crl-file=company.crl");
+
+        openssl.run("echo broken > company.crl; revoke ann ca; cp ca.crl revoked.pem");
+        broker.certificates.reload();
+
+        assertRefused("is revoked", () -> broker.login(client("ann")));
+        assertRefused("is revoked", () -> broker.login(client("bob")));
+    }
+
+    @Test
     void brokersKeepTheirConnectionsUntilTheOldAuthorityIsTakenOut() throws Exception {
         Broker one = new Broker("broker");
         Broker two = new Broker("broker");
