@@ -89,10 +89,12 @@ public record Password(List<ScramCredential> credentials, Optional<PasswordChang
                 .isPresent();
     }
 
-    /** Deleting a credential deletes the password. Only the weaker mechanism can be taken away, if no call has set both together. */
+    /**
+     * SCRAM-SHA-256 is deleted alone, as in Kafka. Deleting SCRAM-SHA-512 deletes the password: that is the mechanism of the generated client
+     * files, and an operator may not know that the password has a second credential.
+     */
     private Password without(List<ScramMechanism> removed, long nowMillis) {
-        boolean wereSetTogether = change.isPresent() && alone().isEmpty();
-        if (wereSetTogether || removed.contains(ScramMechanism.SHA_512)) {
+        if (removed.contains(ScramMechanism.SHA_512)) {
             return NONE;
         }
         PasswordChange rest = new PasswordChange(nowMillis, generation(), Optional.of(ScramMechanism.SHA_512), false);

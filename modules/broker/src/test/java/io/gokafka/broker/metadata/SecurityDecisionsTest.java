@@ -58,12 +58,16 @@ class SecurityDecisionsTest {
     }
 
     @Test
-    void deletingEitherCredentialDeletesAPasswordThatOneCallHasSet() {
-        for (ScramMechanism mechanism : ScramMechanism.values()) {
-            accounts.set("old", SHA_256, SHA_512);
-            accounts.delete(mechanism);
-            assertEquals(List.of(), mechanisms(accounts));
-        }
+    void ofAPasswordThatOneCallHasSetOnlyTheWeakerMechanismGoesAlone() {
+        accounts.set("old", SHA_256, SHA_512);
+        long generation = accounts.password().generation();
+        accounts.delete(SHA_256);
+        assertEquals(List.of(SHA_512), mechanisms(accounts));
+        assertEquals(generation, accounts.password().generation(), "the other sessions go on");
+
+        accounts.set("old", SHA_256, SHA_512);
+        accounts.delete(SHA_512);
+        assertEquals(List.of(), mechanisms(accounts));
     }
 
     @Test
