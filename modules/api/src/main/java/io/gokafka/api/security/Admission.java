@@ -37,6 +37,9 @@ public final class Admission {
     /** A handshake needs up to six tasks. A peer that splits its messages finely must not get more CPU time by that. */
     static final int MOST_HANDSHAKE_TASKS = 32;
 
+    /** A handshake may arrive in so many pieces. The bytes and the time before a login are bounded, too. */
+    static final int MOST_HANDSHAKE_READS = 4096;
+
     /** How far a connection has come. It only moves forward. */
     enum Stage {
         SILENT,
@@ -99,8 +102,8 @@ public final class Admission {
             long total = bytes.addAndGet(count);
             if (total > PortLimits.BYTES_BEFORE_LOGIN) {
                 expel("it has sent more than " + PortLimits.BYTES_BEFORE_LOGIN + " bytes before its login");
-            } else if (total > USUAL_BYTES && total - count <= USUAL_BYTES) {
-                guard.sentMuch(this);
+            } else if (total > USUAL_BYTES) {
+                guard.sentMuch(this, Math.min(count, total - USUAL_BYTES));
             }
         } else if (count > 0 && isWithoutRights()) {
             guard.receivedWithoutRights(this, count);
@@ -137,14 +140,21 @@ public final class Admission {
      * closes the connection. The tasks of a closed connection are left out.
      */
     public Executor handshakes() {
-        return task -> {
-            Runnable overloaded = () -> expel("too many handshakes are waiting");
-            try {
-                guard.limits().handshakes().execute(nextSource(), () -> runIfOpen(task), overloaded);
-            } catch (RejectedExecutionException _) {
-                overloaded.run();
-            }
-        };
+        return task -> queue(task, MOST_HANDSHAKE_TASKS);
+    }
+
+    /** As {@link #handshakes}, for a server that computes a handshake while it reads. Each piece that arrives is a task of its own. */
+    public void readHandshake(Runnable read) {
+        queue(read, MOST_HANDSHAKE_READS);
+    }
+
+    private void queue(Runnable task, int mostTasks) {
+        Runnable overloaded = () -> expel("too many handshakes are waiting");
+        try {
+            guard.limits().handshakes().execute(nextSource(mostTasks), () -> runIfOpen(task), overloaded);
+        } catch (RejectedExecutionException _) {
+            overloaded.run();
+        }
     }
 
     private void runIfOpen(Runnable task) {
@@ -161,17 +171,17 @@ public final class Admission {
      * @throws RequestException as {@link CpuThreads#call}
      */
     public <T> T computeHandshake(Supplier<T> step) {
-        return guard.limits().handshakes().call(nextSource(), () -> {
+        return guard.limits().handshakes().call(nextSource(MOST_HANDSHAKE_TASKS), () -> {
             advanceTo(Stage.HANDSHAKE_ANSWERED);
             return step.get();
         });
     }
 
     /** A handshake that has begun does not queue again behind the first messages of a flood. */
-    private List<?> nextSource() {
+    private List<?> nextSource(int mostTasks) {
         int tasks = handshakeTasks.incrementAndGet();
-        if (tasks > MOST_HANDSHAKE_TASKS) {
-            expel("its TLS handshake has more than " + MOST_HANDSHAKE_TASKS + " steps");
+        if (tasks > mostTasks) {
+            expel("its TLS handshake has more than " + mostTasks + " steps");
         }
         return List.of(guard.limits().name(), network, tasks == 1);
     }

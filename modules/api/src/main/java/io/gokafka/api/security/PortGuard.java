@@ -45,8 +45,12 @@ import java.util.function.LongSupplier;
  * <p><b>Threading.</b> Safe for use by several threads; nothing waits.
  */
 public final class PortGuard {
-    /** How many strangers may have sent more than {@link Admission#USUAL_BYTES}. This bounds the memory of unfinished logins. */
-    static final int MOST_LARGE = 64;
+    /**
+     * What all strangers together may have sent beyond {@link Admission#USUAL_BYTES} each. This bounds the memory of unfinished logins. With
+     * a heap of 512 MiB, it holds more than 600 logins with the largest token.
+     */
+    static final long LARGE_LOGINS_BYTES =
+            Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private record Eviction(Admission connection, String why) {}
 
@@ -198,14 +202,15 @@ public final class PortGuard {
         return evict(newest, full + ", and user '" + userOf.get(newest) + "' has the most of them");
     }
 
-    void sentMuch(Admission stranger) {
+    void sentMuch(Admission stranger, long bytes) {
         List<Eviction> evictions = new ArrayList<>();
         synchronized (this) {
-            strangers.addLarge(stranger);
-            if (strangers.countLarge() > MOST_LARGE) {
+            strangers.addLarge(stranger, bytes);
+            while (strangers.largeBytes() > LARGE_LOGINS_BYTES) {
                 evictions.add(evict(
                         strangers.largeToEvict(),
-                        "it is the slowest of " + MOST_LARGE + " clients with a large login at " + limits.name()));
+                        "large logins at " + limits.name() + " take more than " + LARGE_LOGINS_BYTES
+                                + " bytes, and this one is the slowest"));
             }
         }
         close(evictions);

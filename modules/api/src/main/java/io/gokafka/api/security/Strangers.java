@@ -2,8 +2,11 @@ package io.gokafka.api.security;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedSet;
 
 /** The connections of one port that have not logged in, and the choice of the one to evict. Not safe for use by several threads. */
@@ -11,16 +14,22 @@ final class Strangers {
     private final SequencedSet<Admission> all = new LinkedHashSet<>(); // the oldest first
     private final Groups<String, Admission> byNetwork = new Groups<>();
     private final Groups<String, Admission> large = new Groups<>();
+    private final Map<Admission, Long> beyondUsual = new HashMap<>();
+    private long largeBytes;
 
     void add(Admission stranger) {
         all.add(stranger);
         byNetwork.add(stranger.network(), stranger);
     }
 
-    /** Notes that a stranger has sent more than a usual login needs. */
-    void addLarge(Admission stranger) {
+    /** Notes that a stranger has sent further bytes beyond what a usual login needs. */
+    void addLarge(Admission stranger, long bytes) {
         if (all.contains(stranger)) {
-            large.add(stranger.network(), stranger);
+            if (!beyondUsual.containsKey(stranger)) {
+                large.add(stranger.network(), stranger);
+            }
+            beyondUsual.merge(stranger, bytes, Long::sum);
+            largeBytes += bytes;
         }
     }
 
@@ -28,14 +37,15 @@ final class Strangers {
         all.remove(stranger);
         byNetwork.remove(stranger.network(), stranger);
         large.remove(stranger.network(), stranger);
+        largeBytes -= Objects.requireNonNullElse(beyondUsual.remove(stranger), 0L);
     }
 
     int count() {
         return all.size();
     }
 
-    int countLarge() {
-        return large.size();
+    long largeBytes() {
+        return largeBytes;
     }
 
     /**

@@ -185,11 +185,29 @@ class PortGuardTest {
     }
 
     @Test
-    void fewStrangersMayHoldALargeLogin() {
+    void waveOfClientsWithTheLargestTokensLogsIn() {
+        guard = guard(1024);
+        for (int wave = 0; wave < 10; wave++) {
+            List<Admission> clients = new ArrayList<>();
+            for (int i = 0; i < 512; i++) {
+                clients.add(stranger("client"));
+                clients.getLast().received(8 << 10);
+                clients.getLast().received(PortLimits.TOKEN_BYTES);
+            }
+            clients.forEach(client -> client.loggedIn(BROKER));
+        }
+        assertEquals(List.of(), closed);
+    }
+
+    @Test
+    void largeLoginsShareBoundedMemory() {
         guard = guard(1000);
         stranger("small").received(Admission.USUAL_BYTES);
-        for (int i = 0; i <= PortGuard.MOST_LARGE; i++) {
-            stranger("large " + i).received(PortLimits.TOKEN_BYTES);
+        int beyondUsual = 128 << 10;
+        for (int i = 0; i <= PortGuard.LARGE_LOGINS_BYTES / beyondUsual; i++) {
+            Admission large = stranger("large " + i);
+            large.received(Admission.USUAL_BYTES + beyondUsual / 2);
+            large.received(beyondUsual / 2);
         }
         assertEquals(List.of("large 0"), closed);
     }
