@@ -7,6 +7,7 @@ import io.gokafka.api.security.Session;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
@@ -33,10 +34,12 @@ final class ClientConnection implements HttpRequest.Peer {
     private final SocketChannel channel;
     private final Admission admission;
     private final HeaderLines lines = new HeaderLines();
+    private final RequestTarget target = new RequestTarget();
     private final long acceptedNanos = System.nanoTime();
     private final AtomicLong bytes = new AtomicLong(); // since the last login of a request
     private volatile @Nullable SSLEngine tls;
     private volatile String user = "";
+    private volatile Optional<Session> byCertificate = Optional.empty();
 
     // Guarded by this.
     private Closeable socket;
@@ -70,6 +73,19 @@ final class ClientConnection implements HttpRequest.Peer {
         return lines;
     }
 
+    RequestTarget target() {
+        return target;
+    }
+
+    /** Reads plain text for Jetty's parser. */
+    int fill(ByteBuffer buffer, HeaderLines.Source source) throws IOException {
+        int count = lines.fill(buffer, source);
+        if (count > 0) {
+            target.hidePath(buffer.slice(buffer.limit() - count, count));
+        }
+        return count;
+    }
+
     /** Who has sent the current request; empty text before its login. */
     String user() {
         return user;
@@ -84,6 +100,7 @@ final class ClientConnection implements HttpRequest.Peer {
 
     void encryptedBy(SSLEngine engine) {
         tls = engine;
+        target.expectRequest();
     }
 
     /** Runs a step of the TLS handshake later. The wait for a thread is not the client's fault, so only the guard's deadline counts it. */
@@ -92,7 +109,7 @@ final class ClientConnection implements HttpRequest.Peer {
         synchronized (this) {
             queuedSteps++;
         }
-        admission.handshakes().execute(() -> {
+        admission.readHandshake(() -> {
             synchronized (this) {
                 queuedSteps--;
                 deadlineNanos += System.nanoTime() - queuedNanos;
@@ -120,6 +137,7 @@ final class ClientConnection implements HttpRequest.Peer {
     public void loggedIn(Session session) throws InterruptedException {
         admission.loggedIn(session);
         user = session.user();
+        byCertificate = Optional.of(session).filter(Session::isByCertificate);
         synchronized (this) {
             if (!isLoggedIn && !isClosed) {
                 isLoggedIn = true;
@@ -153,6 +171,7 @@ final class ClientConnection implements HttpRequest.Peer {
     /** The next request has to come in time. A client that was told to close gets a moment to do so. */
     synchronized void answered(boolean stays) {
         worker = null;
+        target.expectRequest();
         mustGoOnWithin(!stays ? CLOSE_TIME : isLoggedIn ? HttpLimits.KEEP_ALIVE_TIME : HttpLimits.HEAD_TIME);
     }
 
@@ -167,11 +186,15 @@ final class ClientConnection implements HttpRequest.Peer {
                 : port.hasRoomForIdle();
     }
 
-    /** Nothing is logged: browsers and load balancers open connections that they never use. */
+    /**
+     * Closes an idle connection whose time is over, or whose certificate has ended. The client then shows its new certificate, and no request
+     * fails. Nothing is logged: browsers and load balancers open connections that they never use.
+     */
     void closeIfOverdue() {
+        boolean hasEnded = byCertificate.flatMap(Session::ended).isPresent();
         boolean isOverdue;
         synchronized (this) {
-            isOverdue = worker == null && queuedSteps == 0 && System.nanoTime() - deadlineNanos > 0;
+            isOverdue = worker == null && queuedSteps == 0 && (hasEnded || System.nanoTime() - deadlineNanos > 0);
         }
         if (isOverdue) {
             close();

@@ -51,10 +51,12 @@ final class Exchange {
         for (HttpField field : from.getHeaders()) {
             headers.putIfAbsent(field.getLowerCaseName(), Objects.requireNonNullElse(field.getValue(), ""));
         }
+        String[] target =
+                clientOf(from).target().pathAndQuery(from.getHttpURI()).split("\\?", 2);
         return new HttpRequest(
                 from.getMethod(),
-                Objects.requireNonNullElse(from.getHttpURI().getPath(), ""),
-                Objects.requireNonNullElse(from.getHttpURI().getQuery(), ""),
+                target[0],
+                target.length == 2 ? target[1] : "",
                 from.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_0,
                 headers,
                 body,

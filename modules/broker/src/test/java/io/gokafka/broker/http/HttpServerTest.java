@@ -258,7 +258,7 @@ class HttpServerTest {
         refused(413, "2 MiB", RawHttp.request("POST /echo", "Content-Length: " + (9 << 20)) + mebibyte.repeat(9));
         refused(413, "2 MiB", chunked + ("100000\r\n" + mebibyte + "\r\n").repeat(9) + "0\r\n\r\n");
         refused(413, "2 MiB", RawHttp.request("POST /echo", "Content-Length: 9000000000", "Expect: 100-continue"));
-        refused(400, "%25 for a percent sign", RawHttp.request("GET /names/100%"));
+        refused(400, "%25 for a percent sign", RawHttp.request("GET http://test/names/100%"));
         refused(400, "no HTTP/1.1 request", "hello\r\n\r\n");
         refused(400, "chunks are malformed", chunked + "zz\r\n");
         refused(431, "81920 bytes", RawHttp.request("GET /?" + "x".repeat(HttpLimits.MAX_HEAD_BYTES)));
@@ -292,6 +292,23 @@ class HttpServerTest {
                 "[names, a/b, .., 100%, x;y+z, ü, \\] {a=1 %, b=ü=&, c=}",
                 RawHttp.body(
                         RawHttp.get(address, "/names/a%2Fb/%2E%2E/100%25/x;y+z/%C3%BC/%5C?a=1+%&a=2&b=ü=%26&c=&d")));
+    }
+
+    @Test
+    void pathsMayHaveANulOrABadEscapeAndBodiesStayAsTheyAre() throws IOException {
+        Socket socket = open();
+        String body = "GET /names/%00 HTTP/1.1";
+        String echo = RawHttp.request("POST /echo", "Content-Length: " + body.length(), "Expect: 100-continue");
+        for (int i = 0; i < 2; i++) {
+            assertEquals(
+                    "[names, a\0b, 100%, %zz, .., .., ..] {a=1}",
+                    RawHttp.body(RawHttp.ask(socket, RawHttp.request("GET /names/a%00b/100%/%zz/../../..?a=1"))));
+            assertEquals("HTTP/1.1 100 Continue", RawHttp.status(RawHttp.ask(socket, echo)));
+            assertEquals(body, RawHttp.body(RawHttp.ask(socket, body)));
+            assertEquals("ok\n", RawHttp.body(RawHttp.ask(socket, RawHttp.request("GET /health/live"))));
+            assertEquals(
+                    "HTTP/1.1 404 Not Found", RawHttp.status(RawHttp.ask(socket, RawHttp.request("GET /?cluster"))));
+        }
     }
 
     @Test

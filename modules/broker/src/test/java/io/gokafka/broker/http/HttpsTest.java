@@ -18,7 +18,9 @@ import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.tls.CryptoThreads;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -31,6 +33,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -56,6 +59,7 @@ class HttpsTest {
     private final BlockingQueue<String> refusals = new LinkedBlockingQueue<>();
     private volatile Runnable whenCheckingCertificate = () -> {};
     private volatile Optional<String> certificateEnded = Optional.empty();
+    private volatile Optional<String> endedAtLogin = Optional.empty();
     private HostPort address = TestStatus.ANY_PORT;
 
     @BeforeAll
@@ -122,11 +126,51 @@ class HttpsTest {
         Socket socket = connect(KEYS);
         assertTrue(RawHttp.ask(socket, RawHttp.request("GET /echo")).contains("User: CN=own"));
 
-        certificateEnded = Optional.of("the certificate is revoked");
+        endedAtLogin = Optional.of("the certificate is revoked");
 
         String answer = RawHttp.ask(socket, RawHttp.request("GET /echo"));
         assertTrue(answer.startsWith("HTTP/1.1 401") && answer.contains("revoked"), answer);
         assertEquals(-1, socket.getInputStream().read());
+    }
+
+    @Test
+    void idleConnectionIsClosedWhenItsCertificateEnds() throws Exception {
+        Socket socket = connect(KEYS);
+        assertTrue(RawHttp.ask(socket, RawHttp.request("GET /echo")).contains("User: CN=own"));
+
+        certificateEnded = Optional.of("the certificate has expired");
+
+        assertEquals(-1, socket.getInputStream().read());
+    }
+
+    @Test
+    void pathMayHaveANul() throws Exception {
+        assertEquals(
+                "[names, \0] {}", RawHttp.body(RawHttp.ask(connect(List.of()), RawHttp.request("GET /names/%00"))));
+    }
+
+    @Test
+    void handshakeMayArriveInSmallPieces() throws Exception {
+        Socket dripping = new Socket(address.host(), address.port()) {
+            @Override
+            public OutputStream getOutputStream() throws IOException {
+                return new FilterOutputStream(super.getOutputStream()) {
+                    @Override
+                    public void write(byte[] bytes, int offset, int length) throws IOException {
+                        for (int sent = 0; sent < length; sent += 8) {
+                            out.write(bytes, offset + sent, Math.min(8, length - sent));
+                            // The server reads the piece while it answers a probe.
+                            var _ = RawHttp.get(address, "/health/live");
+                        }
+                    }
+                };
+            }
+        };
+        toClose.add(dripping);
+        dripping.setTcpNoDelay(true);
+        Socket socket = context(List.of()).getSocketFactory().createSocket(dripping, "test", address.port(), true);
+
+        assertEquals("ok\n", RawHttp.body(RawHttp.ask(socket, RawHttp.request("GET /health/live"))));
     }
 
     @Test
@@ -248,7 +292,17 @@ class HttpsTest {
         }
     }
 
-    private record OfCertificate(String user, Optional<String> ended) implements Session {}
+    private record OfCertificate(String user, Supplier<Optional<String>> end) implements Session {
+        @Override
+        public boolean isByCertificate() {
+            return true;
+        }
+
+        @Override
+        public Optional<String> ended() {
+            return end.get();
+        }
+    }
 
     private final class NamedLogins implements Logins {
         @Override
@@ -269,7 +323,9 @@ class HttpsTest {
         @Override
         public Optional<Session> byCertificate(SSLSession tls, String remote) {
             try {
-                return Optional.of(new OfCertificate(tls.getPeerPrincipal().getName(), certificateEnded));
+                Optional<String> atLogin = endedAtLogin;
+                return Optional.of(
+                        new OfCertificate(tls.getPeerPrincipal().getName(), () -> atLogin.or(() -> certificateEnded)));
             } catch (SSLPeerUnverifiedException _) {
                 return Optional.empty();
             }
