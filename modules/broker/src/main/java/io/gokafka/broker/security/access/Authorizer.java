@@ -152,6 +152,11 @@ public final class Authorizer implements Rights {
         }
     }
 
+    /** Writes each part of a consumer's commit down, as {@link Audit#progress} does. */
+    void recordProgress(RequestContext client, Right right, String request, Stream<String> parts) {
+        parts.forEach(part -> audit.progress(event(true, client, shortened(right), request, part)));
+    }
+
     /** Logs a refusal. The client's message is the same whether the resource exists or not, and names no rule. */
     Failure refuse(RequestContext client, Right right, String request, String detail) {
         audit.refused(event(false, client, right, request, detail));

@@ -56,13 +56,22 @@ final class GroupRules {
     }
 
     private static CompletableFuture<CommitOffsets.Result> store(CommitOffsets request, Asker who, Resets resets) {
-        boolean mayBeReset = request.member().isEmpty()
-                && who.authorizer().audits()
-                && resets.mayBeReset(who.client(), request.group());
-        if (mayBeReset) {
-            who.record(Right.group(Operation.READ, request.group()), Changes.of(request), ChangeKind.GROUP);
+        if (who.authorizer().audits()) {
+            audit(request, who, resets);
         }
         return who.ask(request);
+    }
+
+    /** A reset that moves offsets forward may look like progress, so progress without a member is written down, too. */
+    private static void audit(CommitOffsets request, Asker who, Resets resets) {
+        Right right = Right.group(Operation.READ, request.group());
+        if (request.member().isPresent() || request.transaction().isPresent()) {
+            resets.noteProgress(request);
+        } else if (resets.isReset(who.client(), request)) {
+            who.record(right, Changes.of(request), ChangeKind.GROUP);
+        } else {
+            who.authorizer().recordProgress(who.client(), right, who.kind(), Changes.of(request));
+        }
     }
 
     static CompletableFuture<DeleteOffsets.Result> deleteOffsets(DeleteOffsets request, Asker who) {

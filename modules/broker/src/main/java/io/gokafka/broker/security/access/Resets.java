@@ -1,29 +1,63 @@
 package io.gokafka.broker.security.access;
 
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.RequestContext;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Tells an operator's reset of offsets from the commits of a consumer that assigns its own partitions. The requests are the same. But a
- * consumer goes on committing over one connection, so only a connection's first commits for a group count as resets.
+ * Tells an operator's reset of offsets from the progress of a consumer that assigns its own partitions. The requests are the same. But a
+ * consumer goes on committing over one connection, and its offsets only move forward.
  *
  * <p>Threading: safe for use by several threads.
  */
 final class Resets {
     private static final int FIRST_COMMITS = 100;
-    private static final int MOST = 20_000;
+    private static final int MOST_CONNECTIONS = 20_000;
+    private static final int MOST_PARTITIONS = 50_000;
 
-    /** By connection and the hash of the group, which may have a long name. The entry that was used longest ago is first. */
-    private final SequencedMap<String, Integer> commits = new LinkedHashMap<>(16, 0.75f, true);
+    /** The client id of the HTTP API, whose only commits are resets. */
+    private static final String OF_CONSOLE = "http";
 
-    /** Counts a commit that has no member, and tells whether it may be a reset. */
-    synchronized boolean mayBeReset(RequestContext client, String group) {
-        int count = commits.merge(
-                client.remote() + " " + group.hashCode(), 1, (before, _) -> Math.min(before, FIRST_COMMITS) + 1);
-        if (commits.size() > MOST) {
-            commits.pollFirstEntry();
+    // The keys have hashes, as names may be long. The entry that was used longest ago is first.
+    private final SequencedMap<String, Integer> commitsOfConnection = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<Long, Long> lastOffsets = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Notes a commit of a member or of a transaction. Such a commit is no reset, but a later reset may go back from there. */
+    synchronized void noteProgress(CommitOffsets request) {
+        if (!lastOffsets.isEmpty()) {
+            request.offsets()
+                    .forEach((partition, offset) -> lastOffsets.replace(key(request, partition), offset.offset()));
         }
-        return count <= FIRST_COMMITS;
+    }
+
+    /** Notes any other commit, and tells whether it counts as a reset. */
+    synchronized boolean isReset(RequestContext client, CommitOffsets request) {
+        int count = commitsOfConnection.merge(
+                client.remote() + " " + request.group().hashCode(),
+                1,
+                (before, _) -> Math.min(before, FIRST_COMMITS) + 1);
+        trim(commitsOfConnection, MOST_CONNECTIONS);
+        boolean isProgress = true;
+        for (var each : request.offsets().entrySet()) {
+            long offset = each.getValue().offset();
+            Long before = lastOffsets.put(key(request, each.getKey()), offset);
+            isProgress &= before != null && before <= offset;
+            trim(lastOffsets, MOST_PARTITIONS);
+        }
+        return !isProgress || count <= FIRST_COMMITS || client.clientId().equals(OF_CONSOLE);
+    }
+
+    private static long key(CommitOffsets request, TopicPartition partition) {
+        long names =
+                1_000_000_007L * request.group().hashCode() + partition.topic().hashCode();
+        return 1_000_003 * names + partition.partition();
+    }
+
+    private static void trim(SequencedMap<?, ?> entries, int most) {
+        if (entries.size() > most) {
+            entries.pollFirstEntry();
+        }
     }
 }

@@ -26,6 +26,7 @@ public final class Audit {
     private final Budget refusedBudget = new Budget(256 << 10);
     private final Budget loginBudget = new Budget(512 << 10);
     private final Budget accessBudget = new Budget(8 << 20);
+    private final Budget progressBudget = new Budget(1 << 20);
     private final Optional<AuditFile> file;
     private final InstantSource clock;
     private final LongAdder refusals = new LongAdder();
@@ -62,7 +63,15 @@ public final class Audit {
 
     /** Writes a login, a read or a write down, unless that was done in this minute. */
     public void repeated(AuditEvent event) {
-        Budget budget = event.right().isPresent() ? accessBudget : loginBudget;
+        addWithin(event.right().isPresent() ? accessBudget : loginBudget, event);
+    }
+
+    /** Writes down a commit that looks like a consumer's progress. Commits have a budget of their own, as they may be very many. */
+    public void progress(AuditEvent event) {
+        addWithin(progressBudget, event);
+    }
+
+    private void addWithin(Budget budget, AuditEvent event) {
         if (file.isPresent() && budget.admits(event, clock.millis() / MINUTE)) {
             file.get().add(clock.instant(), event.fields());
         }
@@ -102,6 +111,7 @@ public final class Audit {
         addCounts(refusedBudget, "refused");
         addCounts(loginBudget, "allowed");
         addCounts(accessBudget, "allowed");
+        addCounts(progressBudget, "allowed");
     }
 
     private void addCounts(Budget budget, String outcome) {

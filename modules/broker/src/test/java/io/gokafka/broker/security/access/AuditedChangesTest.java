@@ -16,6 +16,7 @@ import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.LineFormat;
+import io.gokafka.broker.http.HttpLogin;
 import io.gokafka.broker.security.audit.Audit;
 import io.gokafka.broker.security.audit.AuditFile;
 import io.gokafka.tck.transport.TransportContract;
@@ -94,6 +95,28 @@ class AuditedChangesTest {
                 1,
                 changes(reset, new RequestContext("c", "10.0.0.7:5001").with(ADMIN.session()))
                         .size());
+    }
+
+    @Test
+    void laterResetsOfAConnectionAreWrittenToo() throws IOException {
+        for (int i = 0; i < 100; i++) {
+            assertEquals(1, changes(commit(Optional.empty(), i), ADMIN).size());
+        }
+        assertEquals(List.of(), changes(commit(Optional.empty(), 500), ADMIN));
+        assertTrue(Files.readString(file).contains("name=g detail=\"offsets of topic 't': 2=500\"\n"));
+        assertTrue(changes(commit(Optional.empty(), 0), ADMIN).getFirst().endsWith("2=0\" change=group"));
+
+        // A member goes on from there, and the operator resets the group to the same offset again.
+        assertEquals(List.of(), changes(commit(Optional.of(new CommitOffsets.Member("m", 1)), 9), ADMIN));
+        assertEquals(1, changes(commit(Optional.empty(), 0), ADMIN).size());
+
+        RequestContext console = new RequestContext(HttpLogin.CLIENT_ID, ADMIN.remote()).with(ADMIN.session());
+        assertEquals(1, changes(commit(Optional.empty(), 600), console).size());
+    }
+
+    private static CommitOffsets commit(Optional<CommitOffsets.Member> member, long offset) {
+        return new CommitOffsets(
+                "g", member, Map.of(new TopicPartition("t", 2), new CommittedOffset(offset, "", 0, -1)));
     }
 
     @Test
