@@ -3,6 +3,7 @@ package io.gokafka.broker;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.datadir.DataDirectory;
+import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.lifecycle.BrokerStartup;
 import io.gokafka.broker.lifecycle.RunningBroker;
 import io.gokafka.broker.plugin.Plugins;
@@ -34,7 +35,7 @@ public final class Broker implements AutoCloseable {
      * @throws io.gokafka.api.storage.StorageException when the disk fails, or what is on it is damaged
      */
     public static Broker start(LoadedConfig config, Plugins plugins) {
-        return new Broker(BrokerStartup.start(config, plugins, version()));
+        return new Broker(BrokerStartup.start(config, plugins, BuiltInFeatures.all(), version()));
     }
 
     /** The version of this code. */

@@ -1,17 +1,16 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.LogId;
+import io.gokafka.api.TopicNames;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.request.ReportLeaders;
-import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.topic.TopicConfig;
-import java.util.Map;
 
 /**
  * Opens the stores of partitions and ties them to what listens to them; they do not take part in their groups yet.
@@ -19,16 +18,10 @@ import java.util.Map;
  * <p>Threading: safe for use by several threads.
  */
 public final class PartitionFactory {
-    /** Opens the partitions of an internal topic. */
-    public interface Opener {
-        /** Opens the store of one partition. Leaves the store closed when it throws. */
-        HostedPartition open(TopicPartition name, LogId id, Storage storage, LogConfig config);
-    }
-
     private final Storage storage;
     private final TopicConfig defaults;
     private final PartitionServices services;
-    private final Map<String, Opener> internalTopics;
+    private final InternalTopics internalTopics;
     private final LeaderReports reports;
 
     /** Makes one. */
@@ -36,12 +29,12 @@ public final class PartitionFactory {
             Storage storage,
             TopicConfig defaults,
             PartitionServices services,
-            Map<String, Opener> internalTopics,
+            InternalTopics internalTopics,
             LeaderReports reports) {
         this.storage = storage;
         this.defaults = defaults;
         this.services = services;
-        this.internalTopics = Map.copyOf(internalTopics);
+        this.internalTopics = internalTopics;
         this.reports = reports;
     }
 
@@ -50,15 +43,17 @@ public final class PartitionFactory {
         return TopicConfig.of(topic.configs(), defaults);
     }
 
-    /** Opens the store of a partition of any kind. */
+    /**
+     * Opens the store of a partition of any kind. The internal topic of a missing feature is refused: as an ordinary partition it would lose the
+     * feature's state to retention.
+     */
     HostedPartition create(ClusterImage.Topic topic, int number) {
         TopicConfig config = configOf(topic);
         TopicPartition name = new TopicPartition(topic.name(), number);
         LogId id = ClusterImage.logId(topic, number);
-        Opener internal = internalTopics.get(topic.name());
-        HostedPartition partition = internal == null
-                ? Partition.create(name, id, storage, config, services)
-                : internal.open(name, id, storage, config.log());
+        HostedPartition partition = TopicNames.isInternal(topic.name())
+                ? internalTopics.require(topic.name()).opener().open(name, id, storage, config.log())
+                : Partition.create(name, id, storage, config, services);
         partition.replica().addRoleListener(role -> report(topic, number, role));
         return partition;
     }

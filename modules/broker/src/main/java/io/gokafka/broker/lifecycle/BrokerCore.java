@@ -10,25 +10,13 @@ import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.IntegrityKeys;
-import io.gokafka.broker.coordinator.CoordinatorClock;
-import io.gokafka.broker.coordinator.CoordinatorRuntime;
-import io.gokafka.broker.coordinator.ImageTopics;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.disk.DiskSpace;
-import io.gokafka.broker.feature.group.GroupCoordinator;
-import io.gokafka.broker.feature.group.GroupServices;
-import io.gokafka.broker.feature.group.HangingOffsets;
-import io.gokafka.broker.feature.group.config.GroupSettings;
-import io.gokafka.broker.feature.management.survey.LocalUsage;
-import io.gokafka.broker.feature.management.survey.Surveyor;
-import io.gokafka.broker.feature.transaction.HangingTransactions;
-import io.gokafka.broker.feature.transaction.KnownTransactions;
-import io.gokafka.broker.feature.transaction.TransactionParts;
-import io.gokafka.broker.feature.transaction.TransactionSettings;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.hosting.CompactionSchedule;
 import io.gokafka.broker.hosting.HostedPartitions;
-import io.gokafka.broker.hosting.LeaderReports;
 import io.gokafka.broker.hosting.PartitionFactory;
 import io.gokafka.broker.hosting.PartitionHost;
 import io.gokafka.broker.hosting.Repairs;
@@ -48,18 +36,17 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.partition.TableBudget;
+import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.peer.LevelUpgrade;
-import io.gokafka.broker.peer.MetadataLeader;
-import io.gokafka.broker.peer.PartitionLeader;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.request.ConfigDescription;
+import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestHandlers;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.thread.Worker;
-import io.gokafka.broker.topic.TopicConfig;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -71,16 +58,13 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * The core of a broker, on top of storage, consensus and listeners: the metadata, the partitions, and the handlers of requests.
+ * The kernel on top of storage, consensus and listeners: the metadata, the partitions and the handlers of requests. Installs the features.
  *
  * <p>Threading: {@link #start} and {@link #close} are for one thread each.
  */
 final class BrokerCore implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(BrokerCore.class.getName());
 
-    private static final Duration HANGING_LOOK = Duration.ofMinutes(1);
-
-    private static final Duration HANGING_OFFSETS_LOOK = Duration.ofSeconds(5);
     private static final Duration DISK_LOOK = Duration.ofSeconds(1);
     private static final Duration ORPHAN_SEARCH = Duration.ofMinutes(1);
 
@@ -138,14 +122,39 @@ final class BrokerCore implements AutoCloseable {
             DataDirectory directory,
             Map<String, HostPort> endpoints,
             StatusView status,
-            Monitoring monitoring,
+            BrokerFeature.Instance features,
             RunningBroker running,
             String version) {
-        BrokerId self = config.id();
-        MetadataLeader leader = new MetadataLeader(self, metadata, peers);
-        ClusterDirectory cluster = new ClusterDirectory(self, identity.clusterId(), metadata, hosted, consensus);
+        ClusterDirectory cluster = new ClusterDirectory(config.id(), identity.clusterId(), metadata, hosted, consensus);
         status.wire(cluster, metadata, hosted);
         topics.adviseBy(cluster);
+        openMetadata(directory, running);
+
+        KernelServices kernel = KernelServices.of(version, cluster, peers, space, security, router);
+        parts.add("leader reports", kernel.reports());
+        RequestHandlers.add(
+                kernel,
+                new BrokerRemoval(config.id(), metadata, consensus, peers::topicsOf),
+                new BrokerSettings(plugins.settings(), plugins.keys()),
+                plugins.names());
+        FeatureContext installed = new FeatureContext(kernel);
+        features.install(installed);
+
+        PartitionHost host =
+                openPartitions(kernel, installed.find(TransactionCheck.class).orElse(TransactionCheck.NONE));
+        startLogJobs(directory, host);
+        startClusterJobs();
+        for (Worker job : installed.jobs()) {
+            job.begin();
+            parts.add(job.name(), job);
+        }
+        status.serve(installed.routes());
+        register(directory, endpoints, kernel, status, running);
+        parts.add("orphan search", Worker.start("orphans", ORPHAN_SEARCH, () -> deleteOrphans(host)));
+    }
+
+    private void openMetadata(DataDirectory directory, RunningBroker running) {
+        BrokerId self = config.id();
         storage.onFailure(why -> storageFailed(why, running));
         parts.add("disk space", Worker.start("disk-space", DISK_LOOK, space::look));
         MetadataVote.restore(
@@ -163,23 +172,26 @@ final class BrokerCore implements AutoCloseable {
                         repairs,
                         space,
                         running::fail));
+    }
 
-        LeaderReports reports =
-                parts.add("leader reports", new LeaderReports(self, metadata, leader, hosted.absences()));
-        TransactionParts transactions = TransactionParts.of(
-                self,
-                metadata,
-                hosted,
-                cluster,
-                peers,
-                TransactionSettings.from(plugins.settings()),
-                CoordinatorClock.system(),
-                router::isOpen);
-        CoordinatorRuntime<GroupCoordinator> groups = groups(cluster, transactions);
-        PartitionFactory factory = factory(reports, groups, transactions);
+    private PartitionHost openPartitions(KernelServices kernel, TransactionCheck transactions) {
+        PartitionServices services = new PartitionServices(
+                InstantSource.system(),
+                consensus::reachable,
+                config.retention().producerExpiration(),
+                Background.threads(),
+                space,
+                transactions,
+                TableBudget.ofHeap(Runtime.getRuntime().maxMemory()));
+        PartitionFactory factory = new PartitionFactory(
+                storage, ConfigDescription.topicDefaults(config), services, kernel.internalTopics(), kernel.reports());
         parts.add("open partitions", this::closePartitions); // closed after the host that opens them
-        PartitionHost host = parts.add(
-                "partitions", new PartitionHost(self, metadata, consensus, storage, factory, hosted, repairs, space));
+        return parts.add(
+                "partitions",
+                new PartitionHost(config.id(), metadata, consensus, storage, factory, hosted, repairs, space));
+    }
+
+    private void startLogJobs(DataDirectory directory, PartitionHost host) {
         scrub();
         parts.add("logs set aside", SetAsideLogs.start(storage, this::replicas, space));
         for (Path place : setAside(directory)) {
@@ -198,44 +210,23 @@ final class BrokerCore implements AutoCloseable {
                         hosted,
                         config.retention().checkInterval(),
                         config.retention().compactionMemory()));
+    }
+
+    private void startClusterJobs() {
+        BrokerId self = config.id();
         parts.add("controller", new Controller(metadata, consensus));
         parts.add("level upgrade", new LevelUpgrade(self, metadata, peers));
         parts.add("moves", new MoveWatch(metadata, peers::topicsOf, peers::confirmLeads));
         parts.add("replica watch", new ReplicaWatch(self, metadata, hosted, consensus, peers::ask));
-        tick("group", groups);
-        tick("transaction", transactions.coordinators());
-        KnownTransactions known = new KnownTransactions(metadata::image, peers);
-        HangingTransactions hanging = new HangingTransactions(
-                hosted, known, transactions.services().settings().maxTimeout(), System::nanoTime);
-        parts.add("hanging transactions", Worker.start("hanging-transactions", HANGING_LOOK, hanging::look));
-        HangingOffsets offsets = new HangingOffsets(groups, known, System::nanoTime);
-        parts.add("hanging offsets", Worker.start("hanging-offsets", HANGING_OFFSETS_LOOK, offsets::look));
-        BrokerRemoval removal = new BrokerRemoval(self, metadata, consensus, peers::topicsOf);
-        RequestHandlers handlers = new RequestHandlers(
-                cluster,
-                metadata,
-                hosted,
-                leader,
-                new PartitionLeader(self, peers, cluster::leader),
-                groups,
-                transactions,
-                removal,
-                describeConfig(factory),
-                self,
-                version,
-                plugins.names(),
-                config.dataDirectory(),
-                config.topics().autoCreate(),
-                security);
+    }
 
-        LocalUsage usage = new LocalUsage(
-                version, hosted, groups, space, monitoring.meters()::traffic, security, InstantSource.system());
-        parts.add(
-                "surveys",
-                monitoring.start(
-                        new Surveyor.Sources(self, metadata, cluster, usage, peers, InstantSource.system()),
-                        reports::electionsWon,
-                        status));
+    /** Tells the cluster of this start, and serves requests once the cluster has taken note. */
+    private void register(
+            DataDirectory directory,
+            Map<String, HostPort> endpoints,
+            KernelServices kernel,
+            StatusView status,
+            RunningBroker running) {
         Membership membership = parts.add(
                 "membership",
                 new Membership(
@@ -243,7 +234,7 @@ final class BrokerCore implements AutoCloseable {
                         endpoints,
                         metadata,
                         consensus,
-                        leader,
+                        kernel.leader(),
                         plugins.settings().get(IdentityKeys.RACK)));
         var _ = membership
                 .removed()
@@ -253,12 +244,11 @@ final class BrokerCore implements AutoCloseable {
             if (fault != null) {
                 running.fail(fault);
             } else {
-                handlers.open(router);
+                router.open(kernel.failures());
                 status.set(new Readiness.Ready());
                 running.ready().complete(null);
             }
         });
-        parts.add("orphan search", Worker.start("orphans", ORPHAN_SEARCH, () -> deleteOrphans(host)));
     }
 
     /** Only a start sets a storage aside, before this. */
@@ -303,54 +293,6 @@ final class BrokerCore implements AutoCloseable {
         for (Replica replica : replicas()) {
             Thread.ofVirtual().name("fail-" + replica.id()).start(() -> replica.fail(why));
         }
-    }
-
-    private ConfigDescription describeConfig(PartitionFactory factory) {
-        BrokerSettings settings = new BrokerSettings(plugins.settings(), plugins.keys());
-        return new ConfigDescription(config.id(), metadata, settings, factory::configOf);
-    }
-
-    private void tick(String name, CoordinatorRuntime<?> coordinators) {
-        parts.add(name + " ticks", Worker.start(name + "-ticks", CoordinatorRuntime.TICK_INTERVAL, () -> {
-            var _ = coordinators.tick(); // a slow partition does not hold up the others
-        }));
-    }
-
-    private CoordinatorRuntime<GroupCoordinator> groups(ClusterDirectory cluster, TransactionParts transactions) {
-        GroupServices groups = new GroupServices(
-                GroupSettings.from(plugins.settings()),
-                new ImageTopics(metadata::latest),
-                CoordinatorClock.system(),
-                () -> metadata.image().level(),
-                transactions.check());
-        return new CoordinatorRuntime<>(groups.coordinatorType(), metadata, hosted, cluster, router::isOpen);
-    }
-
-    private PartitionFactory factory(
-            LeaderReports reports, CoordinatorRuntime<GroupCoordinator> groups, TransactionParts transactions) {
-        TopicConfig defaults = TopicConfig.defaults(
-                config.log(),
-                config.limits().maxRecordBytes(),
-                new TopicConfig.Retention(
-                        config.retention().maxAgeMillis(), config.retention().maxBytes()));
-        PartitionServices services = new PartitionServices(
-                InstantSource.system(),
-                consensus::reachable,
-                config.retention().producerExpiration(),
-                Background.threads(),
-                space,
-                transactions.check(),
-                TableBudget.ofHeap(Runtime.getRuntime().maxMemory()));
-        return new PartitionFactory(
-                storage,
-                defaults,
-                services,
-                Map.of(
-                        groups.topic(),
-                        groups::open,
-                        transactions.coordinators().topic(),
-                        transactions.coordinators()::open),
-                reports);
     }
 
     /** Topics may be deleted while this broker is down, or does not have them open. */

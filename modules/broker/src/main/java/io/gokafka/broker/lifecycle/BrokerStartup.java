@@ -22,7 +22,7 @@ import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
-import io.gokafka.broker.feature.management.metrics.Meters;
+import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.http.HttpServer;
 import io.gokafka.broker.http.KnownHosts;
 import io.gokafka.broker.http.StatusHandler;
@@ -35,11 +35,12 @@ import java.lang.System.Logger.Level;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Starts a broker, in this order: configuration and plugins; the data directory's lock; listeners (so that an address in use stops the
+ * Starts a broker, in this order: configuration, plugins and features; the data directory's lock; listeners (so that an address in use stops the
  * start before anything is changed; they refuse requests until the end); the cluster's identity, by joining if need be; storage and
  * consensus; and the core on top ({@link BrokerCore}).
  */
@@ -49,24 +50,28 @@ public final class BrokerStartup {
     private final LoadedPlugins plugins;
     private final BrokerConfig config;
     private final String version;
+    private final FeatureList features;
     private final Closer parts = new Closer();
     private final RequestRouter router = new RequestRouter();
     private final TopicIndex topics = new TopicIndex();
     private final Map<String, HostPort> endpoints = new LinkedHashMap<>();
 
-    private BrokerStartup(LoadedPlugins plugins, String version) {
+    private BrokerStartup(LoadedPlugins plugins, List<BrokerFeature> features, String version) {
         this.plugins = plugins;
         this.config = BrokerConfig.from(plugins.settings());
         this.version = version;
+        this.features = FeatureList.create(features, plugins.settings(), topics);
     }
 
     /**
      * Starts a broker.
      *
+     * @param features what the broker does beside keeping records; installed in this order
      * @throws ConfigException as {@code Broker.start} says
      */
-    public static RunningBroker start(LoadedConfig config, Plugins plugins, String version) {
-        BrokerStartup startup = new BrokerStartup(LoadedPlugins.load(config, plugins), version);
+    public static RunningBroker start(
+            LoadedConfig config, Plugins plugins, List<BrokerFeature> features, String version) {
+        BrokerStartup startup = new BrokerStartup(LoadedPlugins.load(config, plugins, features), features, version);
         try {
             return startup.start();
         } catch (TransportException | ConsensusException e) {
@@ -88,8 +93,7 @@ public final class BrokerStartup {
         StatusView status = new StatusView(self);
         BrokerSecurity security =
                 parts.add("security", new BrokerSecurity(plugins.settings(), router::isOpen, InstantSource.system()));
-        Monitoring monitoring = new Monitoring(plugins.settings(), router, topics, security);
-        listen(status, security, monitoring.meters());
+        listen(status, security);
         ClientTransport connections = parts.add("connections", plugins.connect(security.toPeers()));
         Identity identity = identity(directory, connections, security.toPeers());
         Storage storage = parts.add(
@@ -97,21 +101,20 @@ public final class BrokerStartup {
                 new StorageRepair(directory, identity, Clock.systemUTC())
                         .open(folder -> plugins.storage()
                                 .open(new StorageContext(folder, plugins.settings(), Clock.systemUTC()))));
-        Consensus consensus =
-                parts.add("consensus", monitoring.meters().watch(startConsensus(identity, security.ports())));
+        Consensus consensus = parts.add("consensus", features.watch(startConsensus(identity, security.ports())));
         BrokerInfo info = new BrokerInfo(self, 0, endpoints, true);
         RunningBroker running = new RunningBroker(info, config.dataDirectory(), parts);
         BrokerCore core =
                 new BrokerCore(config, plugins, identity, storage, consensus, connections, router, topics, security);
         parts.add("core", core);
         directory.store(identity); // of a new cluster only now: a start that has failed by here founds none
-        core.start(directory, endpoints, status, monitoring, running, version);
+        core.start(directory, endpoints, status, features, running, version);
         LOG.log(Level.INFO, "broker {0} of cluster {1} runs: {2}", self, identity.clusterId(), endpoints);
         return running;
     }
 
-    private void listen(StatusView status, BrokerSecurity security, Meters meters) {
-        Requests guarded = meters.watch(security.guard(router, topics));
+    private void listen(StatusView status, BrokerSecurity security) {
+        Requests guarded = features.watch(security.guard(router, topics));
         OpenPorts open = security.openPorts();
         StatusHandler routes = new StatusHandler(status, security.ports(), KnownHosts.of(plugins.settings()));
         HttpServer http =
@@ -122,7 +125,7 @@ public final class BrokerStartup {
                     plugins.settings(),
                     config.limits().maxRequestBytes(),
                     topics,
-                    meters.watch(provider.name(), security.ports()));
+                    features.watch(provider.name(), security.ports()));
             Transport transport = parts.add("transport " + provider.name(), provider.start(context));
             endpoints.put(provider.name(), transport.advertisedAddress());
             transport.namedListeners().forEach((name, address) -> endpoints.put(provider.name() + "." + name, address));

@@ -16,8 +16,7 @@ import io.gokafka.broker.config.BrokerKeys;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.config.PluginKeys;
 import io.gokafka.broker.config.SecurityKeys;
-import io.gokafka.broker.feature.group.config.GroupSettings;
-import io.gokafka.broker.feature.transaction.TransactionSettings;
+import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.plugin.Plugins;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -44,7 +43,7 @@ record LoadedPlugins(
 
     private static final System.Logger LOG = System.getLogger(LoadedPlugins.class.getName());
 
-    static LoadedPlugins load(LoadedConfig config, Plugins plugins) {
+    static LoadedPlugins load(LoadedConfig config, Plugins plugins, List<BrokerFeature> features) {
         BrokerConfig.PluginChoice choice = BrokerConfig.from(config.settings()).plugins();
         StorageProvider storage = plugins.storage(choice.storage());
         ConsensusProvider consensus = plugins.consensus(choice.consensus());
@@ -53,8 +52,7 @@ record LoadedPlugins(
                 .flatMap(name -> (chosen ? Optional.of(plugins.transport(name)) : ifInstalled(name, plugins)).stream())
                 .toList();
         List<ConfigKey<?>> keys = new ArrayList<>(BrokerKeys.all());
-        keys.addAll(GroupSettings.KEYS);
-        keys.addAll(TransactionSettings.KEYS);
+        features.forEach(feature -> keys.addAll(feature.settings()));
         keys.addAll(storage.settings());
         keys.addAll(consensus.settings());
         transports.forEach(t -> keys.addAll(t.settings()));

@@ -2,7 +2,7 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Metadata;
-import io.gokafka.broker.feature.management.console.Site;
+import io.gokafka.broker.extension.HttpRoutes;
 import io.gokafka.broker.hosting.Absence;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.http.ClusterView;
@@ -28,7 +28,7 @@ final class StatusView implements StatusSource {
 
     private final BrokerId self;
     private volatile @Nullable Sources sources;
-    private volatile @Nullable Site site;
+    private volatile @Nullable List<HttpRoutes> routes;
     private volatile Readiness readiness = new Readiness.NotReady("starting up");
 
     StatusView(BrokerId self) {
@@ -39,16 +39,23 @@ final class StatusView implements StatusSource {
         sources = new Sources(directory, metadata, hosted);
     }
 
-    void serve(Site pages) {
-        site = pages;
+    void serve(List<HttpRoutes> ofFeatures) {
+        routes = ofFeatures;
     }
 
     @Override
     public Optional<HttpAnswer> page(HttpRequest request) throws InterruptedException {
-        Site pages = site;
-        return pages == null
-                ? Optional.of(HttpAnswer.error(503, "the broker is starting up; try again in a moment"))
-                : pages.answer(request);
+        List<HttpRoutes> all = routes;
+        if (all == null) {
+            return Optional.of(HttpAnswer.error(503, "the broker is starting up; try again in a moment"));
+        }
+        for (HttpRoutes each : all) {
+            Optional<HttpAnswer> answer = each.answer(request);
+            if (answer.isPresent()) {
+                return answer;
+            }
+        }
+        return Optional.empty();
     }
 
     void set(Readiness now) {

@@ -2,7 +2,6 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
-import io.gokafka.api.TopicNames;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.AlterAcls;
@@ -23,7 +22,6 @@ import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
-import io.gokafka.broker.feature.transaction.TransactionsState;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.partition.Replica;
@@ -241,19 +239,17 @@ public final class ClusterMetadata implements AutoCloseable {
         return decide(state -> TopicDecisions.create(state, request, consensus.reachable(), defaults, false));
     }
 
-    /** Creates the internal topic of committed offsets. */
-    public CompletableFuture<TopicCreated> createOffsetsTopic() {
-        CreateTopic request =
-                new CreateTopic(TopicNames.CONSUMER_OFFSETS, defaults.offsetsPartitions(), 0, Map.of(), false);
-        return decide(state -> TopicDecisions.create(state, request, consensus.reachable(), defaults, true));
-    }
-
-    /** Creates the internal topic of transactions; fails with {@code UNSUPPORTED} while a broker of the cluster does not know of it. */
-    public CompletableFuture<TopicCreated> createTransactionsTopic() {
-        CreateTopic request =
-                new CreateTopic(TransactionsState.TOPIC, defaults.transactionsPartitions(), 0, Map.of(), false);
+    /**
+     * Creates an internal topic. Fails with {@code UNSUPPORTED} while a broker of the cluster does not know the topic.
+     *
+     * @param since the feature level at which all brokers know the topic
+     * @param purpose what the topic is for, in the plural; for the message
+     */
+    public CompletableFuture<TopicCreated> createInternalTopic(
+            String name, int partitions, FeatureLevel since, String purpose) {
+        CreateTopic request = new CreateTopic(name, partitions, 0, Map.of(), false);
         return decide(state -> {
-            state.level().require(FeatureLevel.TRANSACTIONS, "transactions");
+            state.level().require(since, purpose);
             return TopicDecisions.create(state, request, consensus.reachable(), defaults, true);
         });
     }
@@ -274,8 +270,8 @@ public final class ClusterMetadata implements AutoCloseable {
     }
 
     /** See {@link GroupConfigDecisions#alter}. */
-    public CompletableFuture<AlterGroupConfig.Result> alterConfig(AlterGroupConfig request) {
-        return decide(state -> GroupConfigDecisions.alter(state, request, defaults.groups()));
+    public CompletableFuture<AlterGroupConfig.Result> alterConfig(AlterGroupConfig request, SettingRules rules) {
+        return decide(state -> GroupConfigDecisions.alter(state, request, rules));
     }
 
     /** Changes rules. */

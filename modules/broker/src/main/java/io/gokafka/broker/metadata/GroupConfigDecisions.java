@@ -4,8 +4,6 @@ import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.config.ConsumerTimes;
-import io.gokafka.broker.feature.group.config.GroupConfig;
 import io.gokafka.broker.metadata.ClusterRecord.GroupConfigured;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
@@ -27,7 +25,7 @@ final class GroupConfigDecisions {
     private GroupConfigDecisions() {}
 
     /** Changes settings of a group, whether there is such a group or not. */
-    static Decision<AlterGroupConfig.Result> alter(ClusterState state, AlterGroupConfig request, ConsumerTimes times) {
+    static Decision<AlterGroupConfig.Result> alter(ClusterState state, AlterGroupConfig request, SettingRules rules) {
         state.level().require(FeatureLevel.GROUP_CONFIGS, "settings of consumer groups");
         String group = request.group();
         checkName(group);
@@ -37,12 +35,15 @@ final class GroupConfigDecisions {
         Map<String, String> configs = new TreeMap<>(request.replace() ? Map.of() : before);
         for (Change change : request.changes()) {
             switch (change.operation()) {
-                case SET -> configs.put(GroupConfig.named(change.name()).key(), ConfigDecisions.value(change));
+                case SET -> {
+                    rules.checkName(change.name());
+                    configs.put(change.name(), ConfigDecisions.value(change));
+                }
                 case DELETE -> configs.remove(change.name());
                 case APPEND, SUBTRACT -> throw ConfigDecisions.noList(change.name());
             }
         }
-        GroupConfig.check(configs, times);
+        rules.check(configs);
         if (before.isEmpty() && !configs.isEmpty()) {
             checkRoom(all, group);
         }

@@ -15,9 +15,9 @@ import java.util.concurrent.CompletableFuture;
  */
 @FunctionalInterface
 public interface TransactionCheck {
-    /** Where no transactions are coordinated. */
+    /** For a broker that runs without the transaction feature. */
     TransactionCheck NONE = (transaction, producer, partition) -> CompletableFuture.failedFuture(
-            new RequestException(ErrorCode.UNSUPPORTED, "there are no transactions here"));
+            new RequestException(ErrorCode.UNSUPPORTED, "this broker runs without transactions"));
 
     /**
      * Asks; a partition that {@linkplain TransactionRef#joins joins} by this is added.

@@ -53,6 +53,18 @@ public final class ClusterDirectory {
         this.consensus = consensus;
     }
 
+    BrokerId self() {
+        return self;
+    }
+
+    ClusterMetadata metadata() {
+        return metadata;
+    }
+
+    HostedPartitions hosted() {
+        return hosted;
+    }
+
     /** The cluster's id. */
     public String clusterId() {
         return clusterId;

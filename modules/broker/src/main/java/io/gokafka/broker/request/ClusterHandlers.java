@@ -1,6 +1,5 @@
 package io.gokafka.broker.request;
 
-import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
@@ -10,7 +9,7 @@ import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.feature.transaction.TransactionsState;
+import io.gokafka.broker.hosting.InternalTopics;
 import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
@@ -25,20 +24,17 @@ final class ClusterHandlers {
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
     private final TopicCreation creation;
+    private final InternalTopics internalTopics;
     private final BrokerRemoval removal;
     private final ClusterDirectory directory;
 
-    ClusterHandlers(
-            ClusterMetadata metadata,
-            MetadataLeader leader,
-            TopicCreation creation,
-            BrokerRemoval removal,
-            ClusterDirectory directory) {
-        this.metadata = metadata;
-        this.leader = leader;
-        this.creation = creation;
+    ClusterHandlers(KernelServices kernel, BrokerRemoval removal) {
+        this.metadata = kernel.metadata();
+        this.leader = kernel.leader();
+        this.creation = kernel.topicCreation();
+        this.internalTopics = kernel.internalTopics();
         this.removal = removal;
-        this.directory = directory;
+        this.directory = kernel.directory();
     }
 
     void addTo(RequestRouter router) {
@@ -55,18 +51,12 @@ final class ClusterHandlers {
                 (request, context) -> leader.apply(request, () -> metadata.reportLeaders(request), context));
     }
 
-    /** Another broker may have been asked for the internal topic on a client's behalf. */
+    /** Only another broker may ask for an internal topic. */
     private CreateTopic.Result createTopic(CreateTopic request, RequestContext context) throws InterruptedException {
-        if (!leader.isBroker(context)) {
+        if (!leader.isBroker(context) || !internalTopics.has(request.name())) {
             return creation.answer(request, context);
         }
-        switch (request.name()) {
-            case TopicNames.CONSUMER_OFFSETS -> creation.ensureOffsetsTopic(request, context);
-            case TransactionsState.TOPIC -> creation.ensureTransactionsTopic(request, context);
-            default -> {
-                return creation.answer(request, context);
-            }
-        }
+        creation.ensureInternal(request.name(), context);
         return new CreateTopic.Result(directory.describe(metadata.image()
                 .topic(request.name())
                 .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, "topic not created yet"))));

@@ -1,21 +1,19 @@
 package io.gokafka.broker.request;
 
-import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Changes settings of topics and of groups, and waits until this broker has heard of it. */
-final class ConfigAlteration {
+/** Changes the settings of topics, and waits until this broker's metadata has the change. */
+public final class ConfigAlteration {
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
 
     private final ClusterMetadata metadata;
@@ -28,32 +26,29 @@ final class ConfigAlteration {
 
     void addTo(RequestRouter router) {
         router.add(AlterTopicConfig.class, (BlockingHandler<AlterTopicConfig, AlterTopicConfig.Result>) this::topic);
-        router.add(AlterGroupConfig.class, (BlockingHandler<AlterGroupConfig, AlterGroupConfig.Result>) this::group);
     }
 
     private AlterTopicConfig.Result topic(AlterTopicConfig request, RequestContext context)
             throws InterruptedException {
         AlterTopicConfig.Result altered = leader.apply(request, () -> metadata.alterConfig(request), context);
         if (!request.validateOnly()) {
-            awaitSeen(request.changes(), image -> image.topic(request.topic()).map(ClusterImage.Topic::configs));
-        }
-        return altered;
-    }
-
-    private AlterGroupConfig.Result group(AlterGroupConfig request, RequestContext context)
-            throws InterruptedException {
-        metadata.image().level().require(FeatureLevel.GROUP_CONFIGS, "settings of consumer groups");
-        AlterGroupConfig.Result altered = leader.apply(request, () -> metadata.alterConfig(request), context);
-        if (!request.validateOnly()) {
             awaitSeen(
+                    metadata,
                     request.changes(),
-                    image -> Optional.of(image.groupConfigs().getOrDefault(request.group(), Map.of())));
+                    image -> image.topic(request.topic()).map(ClusterImage.Topic::configs));
         }
         return altered;
     }
 
-    /** Waits for the changes; what is gone meanwhile has no settings to wait for. */
-    private void awaitSeen(List<Change> changes, Function<ClusterImage, Optional<Map<String, String>>> settings)
+    /**
+     * Waits a few seconds at most until this broker's metadata has the changes.
+     *
+     * @param settings finds the changed settings in an image; empty when their owner was deleted meanwhile
+     */
+    public static void awaitSeen(
+            ClusterMetadata metadata,
+            List<Change> changes,
+            Function<ClusterImage, Optional<Map<String, String>>> settings)
             throws InterruptedException {
         metadata.await(
                 image -> settings.apply(image)

@@ -9,34 +9,28 @@ import io.gokafka.api.request.DescribeConfig.Fallback;
 import io.gokafka.api.request.DescribeConfig.Resource;
 import io.gokafka.api.request.DescribeConfig.Source;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
-import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.config.LogKeys;
 import io.gokafka.broker.config.RetentionKeys;
-import io.gokafka.broker.feature.group.config.GroupConfig;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Describes the settings of topics, of consumer groups, and of this broker, each with what it falls back to.
+ * Describes the settings of topics and of this broker, each with what it falls back to.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -49,47 +43,27 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
             "retention.ms", RetentionKeys.RETENTION_TIME,
             "retention.bytes", RetentionKeys.RETENTION_BYTES);
 
-    /** A topic that has this broker's defaults. */
-    private static final ClusterImage.Topic UNSET =
-            new ClusterImage.Topic(new TopicCreated("", new UUID(0, 0), 1, Map.of(), List.of()));
-
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final BrokerSettings settings;
-    private final Function<ClusterImage.Topic, TopicConfig> effective;
-    private final TopicConfig usualTopics = usualTopics();
+    private final TopicConfig brokerDefaults;
+    private final TopicConfig usualTopics = topicDefaults(BrokerConfig.from(Settings.defaults()));
 
-    /**
-     * Makes one.
-     *
-     * @param effective the settings of a topic over this broker's defaults
-     */
-    public ConfigDescription(
-            BrokerId self,
-            ClusterMetadata metadata,
-            BrokerSettings settings,
-            Function<ClusterImage.Topic, TopicConfig> effective) {
+    ConfigDescription(BrokerId self, ClusterMetadata metadata, BrokerSettings settings) {
         this.self = self;
         this.metadata = metadata;
         this.settings = settings;
-        this.effective = effective;
+        this.brokerDefaults = topicDefaults(BrokerConfig.from(settings.settings()));
     }
 
     @Override
     public CompletableFuture<DescribeConfig.Result> handle(DescribeConfig request, RequestContext context) {
         List<Entry> entries = switch (request.resource()) {
             case Resource.Topic(String name) -> topic(name);
-            case Resource.Group(String name) -> group(name);
+            case Resource.Group _ -> throw RequestRouter.missingFeature("DescribeConfig for a group");
             case Resource.Broker(BrokerId id) -> broker(id);
         };
         return CompletableFuture.completedFuture(new DescribeConfig.Result(entries));
-    }
-
-    /** Lists the groups that have settings of their own. */
-    CompletableFuture<ListConfiguredGroups.Result> configuredGroups(
-            ListConfiguredGroups request, RequestContext context) {
-        return CompletableFuture.completedFuture(new ListConfiguredGroups.Result(
-                metadata.image().groupConfigs().keySet().stream().sorted().toList()));
     }
 
     private List<Entry> topic(String name) {
@@ -97,8 +71,8 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
                 .topic(name)
                 .orElseThrow(() -> new RequestException(
                         ErrorCode.UNKNOWN_TOPIC, "topic '" + name + "' does not exist: gokafka topics list shows all"));
-        TopicConfig config = effective.apply(topic);
-        TopicConfig unset = effective.apply(UNSET);
+        TopicConfig config = TopicConfig.of(topic.configs(), brokerDefaults);
+        TopicConfig unset = TopicConfig.of(Map.of(), brokerDefaults);
         return TopicSetting.all().stream()
                 .map(setting -> entry(
                         setting.name(),
@@ -113,24 +87,8 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
                 .toList();
     }
 
-    private List<Entry> group(String name) {
-        Map<String, String> configs = metadata.image().groupConfigs().getOrDefault(name, Map.of());
-        ConsumerTimes times = ConsumerTimes.from(settings.settings());
-        return Arrays.stream(GroupConfig.values())
-                .map(setting -> entry(
-                        setting.key(),
-                        setting.type(),
-                        setting.documentation(),
-                        Optional.ofNullable(configs.get(setting.key())).map(own -> new Fallback(own, Source.GROUP)),
-                        setting.brokerKey()
-                                .filter(settings.settings().values()::containsKey)
-                                .map(_ -> setting.usual(times)),
-                        setting.usual(ConsumerTimes.defaults())))
-                .toList();
-    }
-
     /** A setting with the first value that there is, and the others as what it falls back to. */
-    private static Entry entry(
+    public static Entry entry(
             String name,
             DescribeConfig.Type type,
             String documentation,
@@ -179,12 +137,12 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
                         .toList());
     }
 
-    private static TopicConfig usualTopics() {
-        BrokerConfig usual = BrokerConfig.from(Settings.defaults());
+    /** The settings of a topic that overrides none, on a broker with this configuration. */
+    public static TopicConfig topicDefaults(BrokerConfig config) {
         return TopicConfig.defaults(
-                usual.log(),
-                usual.limits().maxRecordBytes(),
+                config.log(),
+                config.limits().maxRecordBytes(),
                 new TopicConfig.Retention(
-                        usual.retention().maxAgeMillis(), usual.retention().maxBytes()));
+                        config.retention().maxAgeMillis(), config.retention().maxBytes()));
     }
 }

@@ -52,7 +52,7 @@ final class DescribeBrokerHandler implements Handler<DescribeBroker, DescribeBro
                         .map(HostedPartition::replica)
                         .mapToLong(r -> r.log().sizeInBytes())
                         .sum(),
-                Features.at(directory.level()),
+                FeatureVersions.at(directory.level()),
                 openPorts));
     }
 }

@@ -29,6 +29,9 @@ public final class ProducerIds implements BlockingHandler<InitProducer, InitProd
     /** Another broker asks for a block: the answer is its first id. Who cannot prove to be one gets a single id, and is told so. */
     @Override
     public InitProducer.Result answer(InitProducer request, RequestContext context) throws InterruptedException {
+        if (request.transactional().isPresent()) {
+            throw RequestRouter.missingFeature("InitProducer with a transactional id");
+        }
         if (leader.isBroker(context)) {
             return takeBlock(context);
         }

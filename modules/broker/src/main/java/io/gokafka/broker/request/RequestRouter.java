@@ -11,7 +11,9 @@ import io.gokafka.api.request.Response;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +30,39 @@ public final class RequestRouter implements Requests {
     private boolean closed;
     private volatile String refusal = "the broker is starting up; try again in a moment";
 
-    /** Adds a handler; all before {@link #open}. */
+    /** The error for a request of a feature that this broker runs without. */
+    public static RequestException missingFeature(String request) {
+        return new RequestException(
+                ErrorCode.UNSUPPORTED,
+                "this broker does not serve " + request + ": it runs without the feature that has this request");
+    }
+
+    /** Adds a handler, before {@link #open}. Throws {@link IllegalStateException} when the kind has a handler already. */
     public <Q extends Request<R>, R extends Response> void add(Class<Q> kind, Handler<Q, R> handler) {
-        handlers.put(kind, handler);
+        if (handlers.putIfAbsent(kind, handler) != null) {
+            throw new IllegalStateException(kind.getSimpleName() + " has two handlers");
+        }
+    }
+
+    /**
+     * Takes some requests of a kind away from the kind's handler, before {@link #open}. This is for a request that the kernel and a feature share.
+     *
+     * @throws IllegalStateException when the kind has no handler
+     */
+    @SuppressWarnings("unchecked") // add() pairs each kind with a handler of its type
+    public <Q extends Request<R>, R extends Response> void addCase(
+            Class<Q> kind, Predicate<Q> applies, Handler<Q, R> handler) {
+        Handler<Q, R> others = (Handler<Q, R>) handlers.get(kind);
+        if (others == null) {
+            throw new IllegalStateException(kind.getSimpleName() + " has no handler for the other cases");
+        }
+        Handler<Q, R> both = (request, context) -> (applies.test(request) ? handler : others).handle(request, context);
+        handlers.put(kind, both);
+    }
+
+    /** The kinds of requests that have a handler. */
+    public Set<Class<?>> kinds() {
+        return Set.copyOf(handlers.keySet());
     }
 
     /** Adds a handler that may wait; before {@link #open}. */
@@ -44,7 +76,7 @@ public final class RequestRouter implements Requests {
     }
 
     /** Serves requests from now on. */
-    synchronized void open(Failures mapping) {
+    public synchronized void open(Failures mapping) {
         if (!closed) {
             failures = mapping;
         }
@@ -107,9 +139,7 @@ public final class RequestRouter implements Requests {
     private <R extends Response> Handler<Request<R>, R> handlerOf(Request<R> request) {
         Handler<?, ?> handler = handlers.get(request.getClass());
         if (handler == null) {
-            throw new RequestException(
-                    ErrorCode.UNSUPPORTED,
-                    "this broker does not do " + request.getClass().getSimpleName());
+            throw missingFeature(request.getClass().getSimpleName());
         }
         return (Handler<Request<R>, R>) handler;
     }

@@ -5,11 +5,14 @@ import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.hosting.InternalTopic;
+import io.gokafka.broker.hosting.InternalTopics;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.peer.MetadataLeader;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -27,8 +30,14 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
     private final ClusterDirectory directory;
+    private final InternalTopics internalTopics;
 
-    TopicCreation(ClusterMetadata metadata, MetadataLeader leader, ClusterDirectory directory) {
+    TopicCreation(
+            ClusterMetadata metadata,
+            MetadataLeader leader,
+            ClusterDirectory directory,
+            InternalTopics internalTopics) {
+        this.internalTopics = internalTopics;
         this.metadata = metadata;
         this.leader = leader;
         this.directory = directory;
@@ -52,14 +61,19 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
         ensure(request, () -> createHere(request), context, atMost);
     }
 
-    /** Creates the internal topic of committed offsets if it does not exist; at the metadata's leader or through it. */
-    public void ensureOffsetsTopic(CreateTopic request, RequestContext context) throws InterruptedException {
-        ensure(request, () -> metadata.createOffsetsTopic().thenApply(this::planned), context, AT_MOST);
-    }
-
-    /** The same for the internal topic of transactions. */
-    public void ensureTransactionsTopic(CreateTopic request, RequestContext context) throws InterruptedException {
-        ensure(request, () -> metadata.createTransactionsTopic().thenApply(this::planned), context, AT_MOST);
+    /**
+     * Creates a feature's internal topic if the topic does not exist. The leader of the metadata chooses the number of partitions.
+     *
+     * @throws RequestException {@code UNSUPPORTED} when no feature of this broker has the topic, or the cluster's feature level is too low
+     */
+    public void ensureInternal(String name, RequestContext context) throws InterruptedException {
+        InternalTopic topic = internalTopics.require(name);
+        ensure(
+                new CreateTopic(name, 0, 0, Map.of(), false),
+                () -> metadata.createInternalTopic(name, topic.partitions(), topic.since(), topic.purpose())
+                        .thenApply(this::planned),
+                context,
+                AT_MOST);
     }
 
     private void ensure(

@@ -50,6 +50,11 @@ public final class Worker implements AutoCloseable {
         thread.start();
     }
 
+    /** The name of the worker's thread. */
+    public String name() {
+        return thread.getName();
+    }
+
     /** Makes it work soon; cheap, for any thread. */
     public void wake() {
         signal.release();

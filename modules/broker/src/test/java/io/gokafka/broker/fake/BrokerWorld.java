@@ -21,18 +21,22 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.config.BrokerKeys;
 import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.ImageTopics;
+import io.gokafka.broker.disk.DiskSpace;
+import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.group.GroupCoordinator;
+import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.group.GroupServices;
 import io.gokafka.broker.feature.group.config.GroupSettings;
-import io.gokafka.broker.feature.transaction.TransactionParts;
-import io.gokafka.broker.feature.transaction.TransactionSettings;
+import io.gokafka.broker.feature.transaction.TransactionFeature;
 import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.hosting.InternalTopics;
 import io.gokafka.broker.hosting.LeaderReports;
 import io.gokafka.broker.hosting.PartitionFactory;
 import io.gokafka.broker.hosting.PartitionHost;
@@ -43,11 +47,10 @@ import io.gokafka.broker.partition.Background;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.partition.Room;
-import io.gokafka.broker.peer.MetadataLeader;
-import io.gokafka.broker.peer.PartitionLeader;
+import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
-import io.gokafka.broker.request.ConfigDescription;
+import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestHandlers;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.BrokerSecurity;
@@ -64,6 +67,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /** All of a broker between its transports and its plugins, on fakes: metadata, partitions, and the handlers of requests. */
 public final class BrokerWorld implements AutoCloseable {
@@ -75,6 +79,12 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** After all terms in which this broker leads. */
     private static final long LATER_TERM = 100;
+
+    private static final Path WORKING_DIRECTORY = Path.of("").toAbsolutePath();
+    private static final Settings SETTINGS = new Settings(Map.of(
+            "data-dir", WORKING_DIRECTORY.toString(),
+            "offsets-topic-partitions", "2",
+            "transactions-topic-partitions", "2"));
 
     /** What the broker's parts run on; a test may look into them. */
     public final FakeConsensus consensus = new FakeConsensus(SELF, true);
@@ -90,6 +100,9 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** What transports see. */
     public final RequestRouter router = new RequestRouter();
+
+    /** The internal topics of groups and transactions. */
+    public final InternalTopics internalTopics;
 
     /** The group coordinators; they tick only when a test says so. */
     public final CoordinatorRuntime<GroupCoordinator> groups;
@@ -119,30 +132,39 @@ public final class BrokerWorld implements AutoCloseable {
                 slices.storage(), consensus, new TopicDefaults(true, 1, 1, 2), InstantSource.system());
         metadata.open(List.of(SELF), true);
         Peers peers = new Peers("grpc", new Unreachable(), metadata::image);
-        MetadataLeader leader = new MetadataLeader(SELF, metadata, peers);
         Await.until("the metadata has a leader", metadata::isLeader);
         Map<String, HostPort> endpoints = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", 1));
         metadata.heardOf(
                 Await.result(metadata.join(new JoinCluster(SELF, UUID.randomUUID(), endpoints, Optional.empty()))));
-        reports = new LeaderReports(SELF, metadata, leader, hosted.absences());
         ClusterDirectory directory = new ClusterDirectory(SELF, "cluster", metadata, hosted, consensus);
-        CoordinatorClock clock =
-                new CoordinatorClock(InstantSource.system(), () -> System.nanoTime() + groupsAhead.get());
-        TransactionParts transactions = TransactionParts.of(
-                SELF,
-                metadata,
-                hosted,
+        KernelServices kernel = KernelServices.of(
+                "test",
                 directory,
                 peers,
-                TransactionSettings.from(Settings.defaults()),
-                clock,
-                router::isOpen);
+                new DiskSpace("test", DiskSpace.Probe.of(WORKING_DIRECTORY), 0),
+                new BrokerSecurity(SETTINGS, router::isOpen, InstantSource.system()),
+                router);
+        reports = kernel.reports();
+        internalTopics = kernel.internalTopics();
+        RequestHandlers.add(
+                kernel,
+                new BrokerRemoval(SELF, metadata, consensus, peers::topicsOf),
+                new BrokerSettings(SETTINGS, BrokerKeys.all()),
+                List.of());
+        CoordinatorClock clock =
+                new CoordinatorClock(InstantSource.system(), () -> System.nanoTime() + groupsAhead.get());
+        FeatureContext features = new FeatureContext(kernel); // no job of theirs is begun
+        Stream.of(new TransactionFeature(clock), new GroupFeature(clock))
+                .forEach(feature ->
+                        feature.create(SETTINGS, TopicDirectory.EMPTY).install(features));
+        TransactionCheck transactions = features.find(TransactionCheck.class).orElseThrow();
+        // A runtime has no state: this one finds the coordinators that the feature's runtime has opened.
         GroupServices groupServices = new GroupServices(
-                GroupSettings.from(Settings.defaults()),
+                GroupSettings.from(SETTINGS),
                 new ImageTopics(metadata::latest),
                 clock,
                 () -> metadata.image().level(),
-                transactions.check());
+                transactions);
         groups = new CoordinatorRuntime<>(groupServices.coordinatorType(), metadata, hosted, directory, isServing::get);
         factory = new PartitionFactory(
                 slices.storage(),
@@ -153,34 +175,11 @@ public final class BrokerWorld implements AutoCloseable {
                         Duration.ofDays(1),
                         Background.threads(),
                         room,
-                        transactions.check()),
-                Map.of(
-                        groups.topic(),
-                        groups::open,
-                        transactions.coordinators().topic(),
-                        transactions.coordinators()::open),
+                        transactions),
+                internalTopics,
                 reports);
         host = newHost();
-        BrokerRemoval removal = new BrokerRemoval(SELF, metadata, consensus, peers::topicsOf);
-        PartitionLeader partitions = new PartitionLeader(SELF, peers, directory::leader);
-        BrokerSettings settings = new BrokerSettings(Settings.defaults(), BrokerKeys.all());
-        new RequestHandlers(
-                        directory,
-                        metadata,
-                        hosted,
-                        leader,
-                        partitions,
-                        groups,
-                        transactions,
-                        removal,
-                        new ConfigDescription(SELF, metadata, settings, factory::configOf),
-                        SELF,
-                        "test",
-                        List.of(),
-                        Path.of("").toAbsolutePath(),
-                        true,
-                        new BrokerSecurity(Settings.defaults(), router::isOpen, InstantSource.system()))
-                .open(router);
+        router.open(kernel.failures());
     }
 
     private PartitionHost newHost() {

@@ -12,6 +12,7 @@ import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.datadir.IdentityFile;
+import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.FreePorts;
@@ -120,8 +121,8 @@ final class BrokerStartupTest {
         if (keyAndValue.length > 0) {
             settings.put(keyAndValue[0], keyAndValue[1]);
         }
-        RunningBroker broker =
-                BrokerStartup.start(ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, "test");
+        RunningBroker broker = BrokerStartup.start(
+                ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, BuiltInFeatures.all(), "test");
         brokers.add(broker);
         return broker;
     }

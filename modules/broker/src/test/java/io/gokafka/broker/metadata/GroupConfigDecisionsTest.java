@@ -12,6 +12,7 @@ import io.gokafka.api.request.AlterTopicConfig.Operation;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.feature.group.config.GroupConfigRules;
 import io.gokafka.broker.metadata.ClusterRecord.LevelRaised;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
@@ -36,7 +37,9 @@ final class GroupConfigDecisionsTest {
 
     private static Decision<?> decide(ClusterState state, String group, Change... changes) {
         return GroupConfigDecisions.alter(
-                state, new AlterGroupConfig(group, List.of(changes), false, false), ConsumerTimes.defaults());
+                state,
+                new AlterGroupConfig(group, List.of(changes), false, false),
+                new GroupConfigRules(ConsumerTimes.defaults()));
     }
 
     private Map<String, Map<String, String>> after(String group, Change... changes) {

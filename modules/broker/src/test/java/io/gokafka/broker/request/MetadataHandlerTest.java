@@ -68,7 +68,7 @@ final class MetadataHandlerTest {
                 new ClusterDirectory(BrokerWorld.SELF, "cluster", world.metadata, world.hosted, world.consensus);
         Peers peers = new Peers(BrokerInfo.RAFT, new Leaderless(), world.metadata::image);
         MetadataLeader leader = new MetadataLeader(BrokerWorld.SELF, world.metadata, peers);
-        TopicCreation creation = new TopicCreation(world.metadata, leader, directory);
+        TopicCreation creation = new TopicCreation(world.metadata, leader, directory, world.internalTopics);
         TopicLookup lookup =
                 new TopicLookup(world.metadata, world.hosted, directory, creation, new Failures(directory), true);
         return new MetadataHandler(world.metadata, leader, directory, lookup, Duration.ofMillis(100));

@@ -8,7 +8,6 @@ import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicNames;
-import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
@@ -19,7 +18,6 @@ import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.Peers;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -38,10 +36,11 @@ final class TopicCreationTest {
             TopicCreation creation = new TopicCreation(
                     world.metadata,
                     new MetadataLeader(BrokerWorld.SELF, world.metadata, peers),
-                    new ClusterDirectory(BrokerWorld.SELF, "cluster", world.metadata, world.hosted, world.consensus));
-            CreateTopic request = new CreateTopic(TopicNames.CONSUMER_OFFSETS, 0, 0, Map.of(), false);
+                    new ClusterDirectory(BrokerWorld.SELF, "cluster", world.metadata, world.hosted, world.consensus),
+                    world.internalTopics);
             RequestException refusal = assertThrows(
-                    RequestException.class, () -> creation.ensureOffsetsTopic(request, RequestContext.LOCAL));
+                    RequestException.class,
+                    () -> creation.ensureInternal(TopicNames.CONSUMER_OFFSETS, RequestContext.LOCAL));
             assertEquals(ErrorCode.UNAVAILABLE, refusal.code());
         }
     }

@@ -3,7 +3,6 @@ package io.gokafka.broker.feature.group;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CommitOffsets;
-import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DescribeGroup;
@@ -20,25 +19,20 @@ import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.request.BlockingHandler;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicCreation;
-import java.util.Map;
 
 /** The handlers of consumer groups: they find the group's coordinator and pass on. */
-public final class GroupHandlers {
-    private static final CreateTopic OFFSETS_TOPIC =
-            new CreateTopic(TopicNames.CONSUMER_OFFSETS, 0, 0, Map.of(), false);
-
+final class GroupHandlers {
     private final ClusterMetadata metadata;
     private final CoordinatorRuntime<GroupCoordinator> coordinators;
     private final TopicCreation creation;
 
-    public GroupHandlers(
-            ClusterMetadata metadata, CoordinatorRuntime<GroupCoordinator> coordinators, TopicCreation creation) {
+    GroupHandlers(ClusterMetadata metadata, CoordinatorRuntime<GroupCoordinator> coordinators, TopicCreation creation) {
         this.metadata = metadata;
         this.coordinators = coordinators;
         this.creation = creation;
     }
 
-    public void addTo(RequestRouter router) {
+    void addTo(RequestRouter router) {
         router.add(FindCoordinator.class, (BlockingHandler<FindCoordinator, FindCoordinator.Result>) this::find);
         router.add(
                 GroupHeartbeat.class,
@@ -79,7 +73,7 @@ public final class GroupHandlers {
 
     private FindCoordinator.Result find(FindCoordinator request, RequestContext context) throws InterruptedException {
         if (metadata.image().topic(TopicNames.CONSUMER_OFFSETS).isEmpty()) {
-            creation.ensureOffsetsTopic(OFFSETS_TOPIC, context);
+            creation.ensureInternal(TopicNames.CONSUMER_OFFSETS, context);
         }
         return new FindCoordinator.Result(coordinators.locate(request.group()));
     }

@@ -3,7 +3,9 @@ package io.gokafka.broker.feature.group;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
-import io.gokafka.broker.feature.group.WaitingOffsets.Transaction;
+import io.gokafka.broker.feature.contract.TransactionOutcomes;
+import io.gokafka.broker.feature.contract.TransactionOutcomes.Fate;
+import io.gokafka.broker.feature.contract.TransactionOutcomes.Transaction;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +13,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
@@ -35,31 +36,6 @@ public final class HangingOffsets {
     /** A question makes all brokers list their producers. */
     private static final Duration NEXT_QUESTION = Duration.ofSeconds(30);
 
-    /** What the coordinators know of a transaction. */
-    public enum Fate {
-        /** A coordinator may still send the marker. */
-        OPEN,
-        /** It was committed, and no marker will come. */
-        COMMITTED,
-        /** It was aborted, and no marker will come. */
-        ABORTED,
-        /** No coordinator knows the outcome, and no marker will come. */
-        FORGOTTEN
-    }
-
-    /** Asks the coordinators of transactions. */
-    public interface Coordinators {
-
-        /**
-         * The fates of transactions that had begun before this call.
-         *
-         * @param transactions each with the partitions of {@code __consumer_offsets} that wait for it
-         * @return empty when not every coordinator has answered
-         */
-        Optional<Map<Transaction, Fate>> fates(Map<Transaction, Set<TopicPartition>> transactions)
-                throws InterruptedException;
-    }
-
     private record Found(GroupCoordinator coordinator, WaitingOffsets waiting) {
         Transaction transaction() {
             return waiting.transaction();
@@ -67,7 +43,7 @@ public final class HangingOffsets {
     }
 
     private final CoordinatorRuntime<GroupCoordinator> groups;
-    private final Coordinators coordinators;
+    private final TransactionOutcomes coordinators;
     private final LongSupplier nanos;
 
     /** When to ask about each transaction, on the steady clock. */
@@ -78,7 +54,8 @@ public final class HangingOffsets {
      *
      * @param nanos a steady clock
      */
-    public HangingOffsets(CoordinatorRuntime<GroupCoordinator> groups, Coordinators coordinators, LongSupplier nanos) {
+    public HangingOffsets(
+            CoordinatorRuntime<GroupCoordinator> groups, TransactionOutcomes coordinators, LongSupplier nanos) {
         this.groups = groups;
         this.coordinators = coordinators;
         this.nanos = nanos;

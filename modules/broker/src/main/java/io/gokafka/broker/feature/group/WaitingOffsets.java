@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.broker.feature.contract.TransactionOutcomes.Transaction;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.PendingOffset;
 import io.gokafka.broker.text.Printable;
@@ -16,15 +17,6 @@ import java.util.Map;
  * @param offsets its offsets
  */
 public record WaitingOffsets(Transaction transaction, List<Offset> offsets) {
-
-    /**
-     * A transaction.
-     *
-     * @param producerId its producer
-     * @param producerEpoch the epoch with which the producer has sent the offsets
-     * @param number a later transaction of the producer has a higher number
-     */
-    public record Transaction(long producerId, short producerEpoch, long number) {}
 
     /** The offset of a group in a partition. */
     public record Offset(String group, TopicPartition partition, long offset) {}

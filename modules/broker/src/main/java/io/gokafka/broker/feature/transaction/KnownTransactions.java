@@ -5,8 +5,7 @@ import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionState;
-import io.gokafka.broker.feature.group.HangingOffsets;
-import io.gokafka.broker.feature.group.WaitingOffsets;
+import io.gokafka.broker.feature.contract.TransactionOutcomes;
 import io.gokafka.broker.feature.transaction.CompleteListing.Listed;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.peer.Peers;
@@ -24,7 +23,7 @@ import java.util.function.Supplier;
  *
  * <p>Threading: safe for use by several threads; blocks.
  */
-public final class KnownTransactions implements HangingTransactions.Coordinators, HangingOffsets.Coordinators {
+public final class KnownTransactions implements HangingTransactions.Coordinators, TransactionOutcomes {
 
     private static final System.Logger LOG = System.getLogger(KnownTransactions.class.getName());
 
@@ -58,17 +57,15 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
     }
 
     @Override
-    public Optional<Map<WaitingOffsets.Transaction, HangingOffsets.Fate>> fates(
-            Map<WaitingOffsets.Transaction, Set<TopicPartition>> transactions) throws InterruptedException {
+    public Optional<Map<Transaction, Fate>> fates(Map<Transaction, Set<TopicPartition>> transactions)
+            throws InterruptedException {
         try {
             CompleteListing listing = CompleteListing.ask(image.get(), peers, ONE_TRY);
             Set<TopicPartition> ofFormerIds = committingUnderFormerIds(listing);
-            Map<WaitingOffsets.Transaction, HangingOffsets.Fate> fates = new HashMap<>();
+            Map<Transaction, Fate> fates = new HashMap<>();
             for (var each : transactions.entrySet()) {
                 Optional<Listed> listed = listing.producer(each.getKey().producerId());
-                HangingOffsets.Fate unlisted = each.getValue().stream().anyMatch(ofFormerIds::contains)
-                        ? HangingOffsets.Fate.OPEN
-                        : HangingOffsets.Fate.FORGOTTEN;
+                Fate unlisted = each.getValue().stream().anyMatch(ofFormerIds::contains) ? Fate.OPEN : Fate.FORGOTTEN;
                 fates.put(
                         each.getKey(),
                         listed.isPresent() ? fate(listed.get(), each.getKey(), each.getValue()) : unlisted);
@@ -83,8 +80,7 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
      * A description lacks the number of the transaction, so a second request asks for the number. Numbers only grow, and the transaction
      * in question had begun before the first request. So the description is of that transaction if the second answer has its number.
      */
-    private HangingOffsets.Fate fate(
-            Listed listed, WaitingOffsets.Transaction transaction, Set<TopicPartition> partitions)
+    private Fate fate(Listed listed, Transaction transaction, Set<TopicPartition> partitions)
             throws InterruptedException {
         DescribeTransaction.Result last = describe(listed);
         JoinTransaction verify = new JoinTransaction(
@@ -97,17 +93,16 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
         try {
             number = peers.ask(listed.coordinator(), verify, ONE_TRY).number();
         } catch (RequestException e) {
-            return HangingOffsets.Fate
-                    .OPEN; // as while a transaction is being ended; the other producers are still asked about
+            return Fate.OPEN; // as while a transaction is being ended; the other producers are still asked about
         }
         if (number != transaction.number()) {
-            return HangingOffsets.Fate.FORGOTTEN;
+            return Fate.FORGOTTEN;
         }
         return switch (last.state()) {
-            case ONGOING, COMMITTING, ABORTING -> HangingOffsets.Fate.OPEN;
-            case COMMITTED -> HangingOffsets.Fate.COMMITTED;
-            case ABORTED -> HangingOffsets.Fate.ABORTED;
-            case EMPTY -> HangingOffsets.Fate.FORGOTTEN; // a new instance of the producer has begun
+            case ONGOING, COMMITTING, ABORTING -> Fate.OPEN;
+            case COMMITTED -> Fate.COMMITTED;
+            case ABORTED -> Fate.ABORTED;
+            case EMPTY -> Fate.FORGOTTEN; // a new instance of the producer has begun
         };
     }
 

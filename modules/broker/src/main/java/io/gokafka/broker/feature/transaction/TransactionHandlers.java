@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.transaction;
 
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.ErrorCode;
@@ -14,31 +13,27 @@ import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.WriteMarkers;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.request.BlockingHandler;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.request.Failures;
+import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.ProducerIds;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicCreation;
 import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /** The handlers of transactions: they find the producer's coordinator and pass on. */
-public final class TransactionHandlers {
-    private static final CreateTopic TRANSACTIONS_TOPIC =
-            new CreateTopic(TransactionsState.TOPIC, 0, 0, Map.of(), false);
-    private static final CreateTopic OFFSETS_TOPIC =
-            new CreateTopic(TopicNames.CONSUMER_OFFSETS, 0, 0, Map.of(), false);
-
+final class TransactionHandlers {
     /** A partition that cannot commit does not hold up the answer about the others for longer. */
     private static final long MARKER_SECONDS = 2;
 
@@ -53,28 +48,24 @@ public final class TransactionHandlers {
     private final TopicCreation creation;
     private final Failures failures;
     private final ProducerIds ids;
-    private final TransactionParts transactions;
-    private final Predicate<RequestContext> isBroker;
+    private final CoordinatorRuntime<TransactionCoordinator> coordinators;
+    private final MarkerDelivery markers;
+    private final MetadataLeader leader;
 
-    public TransactionHandlers(
-            ClusterMetadata metadata,
-            ClusterDirectory directory,
-            TopicCreation creation,
-            Failures failures,
-            ProducerIds ids,
-            TransactionParts transactions,
-            Predicate<RequestContext> isBroker) {
-        this.metadata = metadata;
-        this.directory = directory;
-        this.creation = creation;
-        this.failures = failures;
-        this.ids = ids;
-        this.transactions = transactions;
-        this.isBroker = isBroker;
+    TransactionHandlers(
+            KernelServices kernel, CoordinatorRuntime<TransactionCoordinator> coordinators, MarkerDelivery markers) {
+        this.metadata = kernel.metadata();
+        this.directory = kernel.directory();
+        this.creation = kernel.topicCreation();
+        this.failures = kernel.failures();
+        this.ids = kernel.producerIds();
+        this.leader = kernel.leader();
+        this.coordinators = coordinators;
+        this.markers = markers;
     }
 
-    public void addTo(RequestRouter router) {
-        router.add(InitProducer.class, this::init);
+    void addTo(RequestRouter router) {
+        router.addCase(InitProducer.class, request -> request.transactional().isPresent(), this::init);
         router.add(
                 FindTransactionCoordinator.class,
                 (BlockingHandler<FindTransactionCoordinator, FindTransactionCoordinator.Result>) this::find);
@@ -93,10 +84,8 @@ public final class TransactionHandlers {
     }
 
     private CompletableFuture<InitProducer.Result> init(InitProducer request, RequestContext context) {
-        return request.transactional().isEmpty()
-                ? ids.handle(request, context)
-                : coordinator(request.transactional().get().id())
-                        .init(request.transactional().get(), this::newId);
+        InitProducer.Transactional producer = request.transactional().orElseThrow();
+        return coordinator(producer.id()).init(producer, this::newId);
     }
 
     private CompletableFuture<Long> newId() {
@@ -108,9 +97,9 @@ public final class TransactionHandlers {
         metadata.await(image -> image.level().includes(FeatureLevel.TRANSACTIONS), LEVEL_RAISED_WITHIN);
         checkLevel();
         if (metadata.image().topic(TransactionsState.TOPIC).isEmpty()) {
-            creation.ensureTransactionsTopic(TRANSACTIONS_TOPIC, context);
+            creation.ensureInternal(TransactionsState.TOPIC, context);
         }
-        return new FindTransactionCoordinator.Result(transactions.coordinators().locate(request.transactionalId()));
+        return new FindTransactionCoordinator.Result(coordinators.locate(request.transactionalId()));
     }
 
     /** Offsets may be committed in a transaction before any group has asked for its coordinator. */
@@ -123,7 +112,7 @@ public final class TransactionHandlers {
         }
         BlockingHandler<JoinTransaction, JoinTransaction.Result> waiting = (r, c) -> {
             if (lacksOffsetsTopic) {
-                creation.ensureOffsetsTopic(OFFSETS_TOPIC, c);
+                creation.ensureInternal(TopicNames.CONSUMER_OFFSETS, c);
             }
             metadata.await(image -> hasAll(image, r.partitions()), TOPIC_KNOWN_WITHIN);
             return coordinator.join(r).join();
@@ -139,20 +128,18 @@ public final class TransactionHandlers {
     }
 
     private ListTransactions.Result list() {
-        return new ListTransactions.Result(transactions.coordinators().listAll(TransactionCoordinator::list));
+        return new ListTransactions.Result(coordinators.listAll(TransactionCoordinator::list));
     }
 
     private CompletableFuture<WriteMarkers.Result> write(WriteMarkers request, RequestContext context) {
         checkLevel();
-        if (request.markers().stream().anyMatch(marker -> marker.number() != 0) && !isBroker.test(context)) {
+        if (request.markers().stream().anyMatch(marker -> marker.number() != 0) && !leader.isBroker(context)) {
             // A number that is too high would have all later markers of the producer taken for repetitions.
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "only a coordinator names the number of a transaction: leave it out");
         }
         List<CompletableFuture<Optional<Failure>>> written = request.markers().stream()
-                .map(marker -> transactions
-                        .markers()
-                        .write(marker)
+                .map(marker -> markers.write(marker)
                         .copy()
                         .orTimeout(MARKER_SECONDS, TimeUnit.SECONDS)
                         .handle((done, fault) -> Optional.ofNullable(fault).map(this::failure)))
@@ -171,7 +158,7 @@ public final class TransactionHandlers {
 
     private TransactionCoordinator coordinator(String transactionalId) {
         checkLevel();
-        return transactions.coordinators().require(transactionalId);
+        return coordinators.require(transactionalId);
     }
 
     private void checkLevel() {

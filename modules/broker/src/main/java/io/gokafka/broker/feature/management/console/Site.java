@@ -1,11 +1,11 @@
 package io.gokafka.broker.feature.management.console;
 
 import io.gokafka.api.config.Settings;
+import io.gokafka.broker.extension.HttpRoutes;
 import io.gokafka.broker.feature.management.metrics.MetricsPage;
 import io.gokafka.broker.feature.management.survey.Denials;
 import io.gokafka.broker.http.HttpAnswer;
 import io.gokafka.broker.http.HttpRequest;
-import io.gokafka.broker.http.StatusSource;
 import io.gokafka.console.ConsoleFile;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public final class Site {
         admission = new Admission(settings, backend);
     }
 
-    /** See {@link StatusSource#page}. */
+    /** See {@link HttpRoutes#answer}. */
     public Optional<HttpAnswer> answer(HttpRequest request) throws InterruptedException {
         if (request.path().equals("/metrics") && metrics.isPresent()) {
             Denials denials = new Denials(backend.security().rights(), admission.scraper(request));

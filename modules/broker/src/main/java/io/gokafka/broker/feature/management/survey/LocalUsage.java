@@ -2,9 +2,8 @@ package io.gokafka.broker.feature.management.survey;
 
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.disk.DiskSpace;
-import io.gokafka.broker.feature.group.GroupCoordinator;
+import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.security.BrokerSecurity;
@@ -14,20 +13,17 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** This broker's own figures. Nothing is read from disk, and no sleeping partition is woken. Safe for use by several threads. */
 public final class LocalUsage {
     private static final System.Logger LOG = System.getLogger(LocalUsage.class.getName());
-    private static final Duration FOR_GROUPS = Duration.ofSeconds(1);
     private static final Duration CERTIFICATE_WARNING = Duration.ofDays(14);
 
     private final long started = System.nanoTime();
     private final String version;
     private final HostedPartitions hosted;
-    private final CoordinatorRuntime<GroupCoordinator> groups;
+    private final GroupUsage groups;
     private final DiskSpace space;
     private final Supplier<Map<String, DescribeUsage.Traffic>> traffic;
     private final BrokerSecurity security;
@@ -37,7 +33,7 @@ public final class LocalUsage {
     public LocalUsage(
             String version,
             HostedPartitions hosted,
-            CoordinatorRuntime<GroupCoordinator> groups,
+            GroupUsage groups,
             DiskSpace space,
             Supplier<Map<String, DescribeUsage.Traffic>> traffic,
             BrokerSecurity security,
@@ -63,7 +59,8 @@ public final class LocalUsage {
 
     /** All figures; waits up to a second for the coordinators of groups. */
     public DescribeUsage.Result describe() {
-        List<DescribeUsage.Group> groups = groups(); // first: offsets must not be ahead of the high watermarks
+        List<DescribeUsage.Group> coordinated =
+                groups.groups(); // first: offsets must not be ahead of the high watermarks
         List<DescribeUsage.Log> logs = new ArrayList<>();
         for (HostedPartition each : hosted.all()) {
             try {
@@ -84,18 +81,7 @@ public final class LocalUsage {
                 warnings(),
                 logs,
                 traffic.get(),
-                groups);
-    }
-
-    /** The groups of a coordinator that is changing are missing this once. */
-    private List<DescribeUsage.Group> groups() {
-        List<CompletableFuture<List<DescribeUsage.Group>>> asked = groups.leading().stream()
-                .map(coordinator -> coordinator
-                        .usage()
-                        .exceptionally(_ -> List.of())
-                        .completeOnTimeout(List.of(), FOR_GROUPS.toMillis(), TimeUnit.MILLISECONDS))
-                .toList();
-        return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+                coordinated);
     }
 
     private List<String> warnings() {

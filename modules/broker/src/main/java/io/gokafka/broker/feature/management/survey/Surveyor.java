@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
  *
  * <p>Threading: one worker makes them; the rest is safe for use by several threads.
  */
-public final class Surveyor implements AutoCloseable {
+public final class Surveyor {
     private static final System.Logger LOG = System.getLogger(Surveyor.class.getName());
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration ANSWER = Duration.ofSeconds(3);
@@ -53,11 +53,15 @@ public final class Surveyor implements AutoCloseable {
     private volatile long watchedUntil = madeAt;
     private volatile boolean isOutdated = true;
 
-    /** Starts the worker. Unless {@code always}, there are surveys only while somebody looks. */
+    /** Unless {@code always}, there are surveys only while somebody looks. */
     public Surveyor(Sources from, boolean always) {
         this.from = from;
         this.always = always;
-        worker.begin();
+    }
+
+    /** The worker that makes the surveys. The caller begins and closes the worker. */
+    public Worker job() {
+        return worker;
     }
 
     /** The last survey, without waiting. */
@@ -144,10 +148,5 @@ public final class Surveyor implements AutoCloseable {
         } catch (RequestException | InterruptedException e) {
             LOG.log(Level.DEBUG, "{0} has not told its figures: {1}", broker, e.getMessage());
         }
-    }
-
-    @Override
-    public void close() {
-        worker.close();
     }
 }

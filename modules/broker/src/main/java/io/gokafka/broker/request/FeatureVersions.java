@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What this version of the broker knows, and what a cluster of some level uses. */
-final class Features {
-    private Features() {}
+/** The feature level and Kafka's feature versions, as clients are told them: the range that this broker knows, and the version in use. */
+final class FeatureVersions {
+    private FeatureVersions() {}
 
     static List<Feature> at(FeatureLevel used) {
         List<Feature> features = new ArrayList<>();

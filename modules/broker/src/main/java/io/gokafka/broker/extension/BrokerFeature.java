@@ -1,0 +1,53 @@
+package io.gokafka.broker.extension;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.transport.TopicDirectory;
+import java.util.List;
+
+/**
+ * A part of the broker that the kernel works without, such as consumer groups. The kernel gets a list of features, and knows none by name.
+ *
+ * <p>Lifecycle: a feature has no state of a broker; {@link #create} makes the {@link Instance} that has it. Threading: the thread that starts the
+ * broker calls all methods. Failure: an exception stops the start, and the kernel closes what it has opened.
+ */
+public interface BrokerFeature {
+    /** The feature's settings. A broker without the feature refuses them as unknown. */
+    default List<ConfigKey<?>> settings() {
+        return List.of();
+    }
+
+    /**
+     * Makes the feature for one broker, before the broker listens or joins a cluster. Opens nothing and starts no thread.
+     *
+     * @param topics the cluster's topics; empty until the metadata is open
+     * @throws ConfigException when the settings cannot be used
+     */
+    Instance create(Settings settings, TopicDirectory topics);
+
+    /** A feature on one broker. The {@code watch} methods let it measure the kernel; each returns its argument, or a wrapper around it. */
+    @FunctionalInterface
+    interface Instance {
+        /** Adds the feature's parts. Called once, before any partition is open and any request is served. Starts no thread. */
+        void install(FeatureContext context);
+
+        /** Sees all requests that the transports receive. A wrapper is on the path of every record. */
+        default Requests watch(Requests requests) {
+            return requests;
+        }
+
+        /** Sees what the kernel asks of consensus. */
+        default Consensus watch(Consensus consensus) {
+            return consensus;
+        }
+
+        /** Sees the connections and logins of one transport. */
+        default Security watch(String transport, Security security) {
+            return security;
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.gokafka.broker.feature;
+
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.feature.group.GroupFeature;
+import io.gokafka.broker.feature.management.ManagementFeature;
+import io.gokafka.broker.feature.transaction.TransactionFeature;
+import java.util.List;
+
+/** The features of a released broker. This is the only class that names them. */
+public final class BuiltInFeatures {
+    private BuiltInFeatures() {}
+
+    /** All features. A feature that provides a service comes before the features that use the service. */
+    public static List<BrokerFeature> all() {
+        return List.of(
+                new TransactionFeature(CoordinatorClock.system()),
+                new GroupFeature(CoordinatorClock.system()),
+                new ManagementFeature());
+    }
+}

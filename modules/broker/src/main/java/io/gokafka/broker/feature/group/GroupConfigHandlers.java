@@ -1,0 +1,81 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeConfig.Fallback;
+import io.gokafka.api.request.DescribeConfig.Resource;
+import io.gokafka.api.request.DescribeConfig.Source;
+import io.gokafka.api.request.ListConfiguredGroups;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.feature.group.config.GroupConfig;
+import io.gokafka.broker.feature.group.config.GroupConfigRules;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.peer.MetadataLeader;
+import io.gokafka.broker.request.ConfigAlteration;
+import io.gokafka.broker.request.ConfigDescription;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.state.FeatureLevel;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Describes and changes the settings that single groups override. The cluster's metadata stores them. */
+final class GroupConfigHandlers {
+    private final ClusterMetadata metadata;
+    private final MetadataLeader leader;
+    private final Settings settings;
+    private final ConsumerTimes times;
+
+    GroupConfigHandlers(ClusterMetadata metadata, MetadataLeader leader, Settings settings) {
+        this.metadata = metadata;
+        this.leader = leader;
+        this.settings = settings;
+        this.times = ConsumerTimes.from(settings);
+    }
+
+    void addTo(RequestRouter router) {
+        router.addCase(
+                DescribeConfig.class,
+                request -> request.resource() instanceof Resource.Group,
+                (request, _) -> CompletableFuture.completedFuture(describe((Resource.Group) request.resource())));
+        router.add(ListConfiguredGroups.class, (_, _) -> CompletableFuture.completedFuture(list()));
+        router.addBlocking(AlterGroupConfig.class, this::alter);
+    }
+
+    private DescribeConfig.Result describe(Resource.Group group) {
+        Map<String, String> configs = metadata.image().groupConfigs().getOrDefault(group.name(), Map.of());
+        return new DescribeConfig.Result(Arrays.stream(GroupConfig.values())
+                .map(setting -> ConfigDescription.entry(
+                        setting.key(),
+                        setting.type(),
+                        setting.documentation(),
+                        Optional.ofNullable(configs.get(setting.key())).map(own -> new Fallback(own, Source.GROUP)),
+                        setting.brokerKey()
+                                .filter(settings.values()::containsKey)
+                                .map(_ -> setting.usual(times)),
+                        setting.usual(ConsumerTimes.defaults())))
+                .toList());
+    }
+
+    private ListConfiguredGroups.Result list() {
+        return new ListConfiguredGroups.Result(
+                metadata.image().groupConfigs().keySet().stream().sorted().toList());
+    }
+
+    private AlterGroupConfig.Result alter(AlterGroupConfig request, RequestContext context)
+            throws InterruptedException {
+        metadata.image().level().require(FeatureLevel.GROUP_CONFIGS, "settings of consumer groups");
+        AlterGroupConfig.Result altered =
+                leader.apply(request, () -> metadata.alterConfig(request, new GroupConfigRules(times)), context);
+        if (!request.validateOnly()) {
+            ConfigAlteration.awaitSeen(
+                    metadata,
+                    request.changes(),
+                    image -> Optional.of(image.groupConfigs().getOrDefault(request.group(), Map.of())));
+        }
+        return altered;
+    }
+}

@@ -1,0 +1,77 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.config.TopicKeys;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorInstallation;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.coordinator.ImageTopics;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.feature.contract.GroupUsage;
+import io.gokafka.broker.feature.contract.TransactionOutcomes;
+import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.partition.TransactionCheck;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.thread.Worker;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Consumer groups and their committed offsets. Offsets can be committed in transactions when the broker has the transaction feature too.
+ *
+ * @param clock the time of the coordinators
+ */
+public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
+    private static final Duration HANGING_OFFSETS_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(1);
+
+    @Override
+    public List<ConfigKey<?>> settings() {
+        return GroupSettings.KEYS;
+    }
+
+    @Override
+    public Instance create(Settings settings, TopicDirectory topics) {
+        GroupSettings own = GroupSettings.from(settings);
+        return context -> install(context, settings, own);
+    }
+
+    private void install(FeatureContext context, Settings settings, GroupSettings own) {
+        KernelServices kernel = context.kernel();
+        GroupServices services = new GroupServices(
+                own,
+                new ImageTopics(kernel.metadata()::latest),
+                clock,
+                () -> kernel.metadata().image().level(),
+                context.find(TransactionCheck.class).orElse(TransactionCheck.NONE));
+        CoordinatorRuntime<GroupCoordinator> coordinators = CoordinatorInstallation.install(
+                context,
+                services.coordinatorType(),
+                settings.get(TopicKeys.OFFSETS_TOPIC_PARTITIONS),
+                FeatureLevel.BASE);
+        new GroupHandlers(kernel.metadata(), coordinators, kernel.topicCreation()).addTo(context.requests());
+        new GroupConfigHandlers(kernel.metadata(), kernel.leader(), settings).addTo(context.requests());
+        context.find(TransactionOutcomes.class).ifPresent(outcomes -> {
+            HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);
+            context.addJob(Worker.of("hanging-offsets", HANGING_OFFSETS_INTERVAL, offsets::look));
+        });
+        context.provide(GroupUsage.class, () -> usage(coordinators));
+    }
+
+    private static List<DescribeUsage.Group> usage(CoordinatorRuntime<GroupCoordinator> coordinators) {
+        List<CompletableFuture<List<DescribeUsage.Group>>> asked = coordinators.leading().stream()
+                .map(coordinator -> coordinator
+                        .usage()
+                        .exceptionally(_ -> List.of())
+                        .completeOnTimeout(List.of(), USAGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
+                .toList();
+        return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+    }
+}

@@ -1,0 +1,103 @@
+package io.gokafka.broker.feature.management;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.request.AlterLogLevels;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.security.ThrottledRequests;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.config.MonitoringKeys;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.feature.contract.GroupUsage;
+import io.gokafka.broker.feature.management.console.Backend;
+import io.gokafka.broker.feature.management.console.ClusterRequests;
+import io.gokafka.broker.feature.management.console.Site;
+import io.gokafka.broker.feature.management.metrics.LogLevels;
+import io.gokafka.broker.feature.management.metrics.Meters;
+import io.gokafka.broker.feature.management.metrics.MetricsPage;
+import io.gokafka.broker.feature.management.survey.Denials;
+import io.gokafka.broker.feature.management.survey.LocalUsage;
+import io.gokafka.broker.feature.management.survey.Surveyor;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.security.BrokerSecurity;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+
+/**
+ * The console and its API, metrics, the survey of the cluster, and log levels. The settings are the {@link MonitoringKeys}; every broker knows them,
+ * because {@code BrokerKeys.all()} is released with them.
+ */
+public final class ManagementFeature implements BrokerFeature {
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(4);
+
+    @Override
+    public Instance create(Settings settings, TopicDirectory topics) {
+        return new Management(
+                settings, topics, new Meters(settings.get(MonitoringKeys.METRICS), topics), new LogLevels(settings));
+    }
+
+    private record Management(Settings settings, TopicDirectory topics, Meters meters, LogLevels levels)
+            implements Instance {
+        @Override
+        public Requests watch(Requests requests) {
+            return meters.watch(requests);
+        }
+
+        @Override
+        public Consensus watch(Consensus consensus) {
+            return meters.watch(consensus);
+        }
+
+        @Override
+        public Security watch(String transport, Security security) {
+            return meters.watch(transport, security);
+        }
+
+        @Override
+        public void install(FeatureContext context) {
+            KernelServices kernel = context.kernel();
+            BrokerSecurity security = kernel.security();
+            InstantSource clock = InstantSource.system();
+            GroupUsage groups = context.find(GroupUsage.class).orElse(List::of);
+            LocalUsage usage = new LocalUsage(
+                    kernel.version(), kernel.hosted(), groups, kernel.space(), meters::traffic, security, clock);
+            Surveyor surveyor = new Surveyor(
+                    new Surveyor.Sources(
+                            kernel.self(), kernel.metadata(), kernel.directory(), usage, kernel.peers(), clock),
+                    meters.isOn());
+            context.addJob(surveyor.job());
+
+            RequestRouter router = context.requests();
+            router.addBlocking(DescribeUsage.class, (_, _) -> usage.describe());
+            router.addBlocking(
+                    DescribeStatus.class,
+                    (_, client) ->
+                            new Denials(security.ports().rights(), client).status(surveyor.fresh(STATUS_TIMEOUT)));
+            router.addBlocking(AlterLogLevels.class, (request, _) -> levels.alter(request));
+
+            MetricsPage metrics =
+                    new MetricsPage(kernel.self(), meters, surveyor, usage, security, kernel.reports()::electionsWon);
+            context.addRoutes(new Site(settings, backend(kernel, surveyor, clock), metrics)::answer);
+        }
+
+        private Backend backend(KernelServices kernel, Surveyor surveyor, InstantSource clock) {
+            BrokerSecurity security = kernel.security();
+            Requests cluster = new ClusterRequests(
+                    kernel.self(), meters.watch(kernel.router()), kernel.directory(), kernel.peers());
+            return new Backend(
+                    kernel.self(),
+                    new ThrottledRequests(security.guard(cluster, topics), security.quotas()),
+                    security.ports(),
+                    surveyor,
+                    kernel.metadata()::image,
+                    kernel.directory(),
+                    clock);
+        }
+    }
+}

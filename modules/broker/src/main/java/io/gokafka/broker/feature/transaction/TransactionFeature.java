@@ -1,0 +1,64 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.config.TopicKeys;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorInstallation;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.coordinator.ImageTopics;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.feature.contract.TransactionOutcomes;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.partition.TransactionCheck;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.thread.Worker;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The coordinators of transactions, and the delivery of their markers. What a partition itself knows of transactions is in the kernel: markers, open
+ * transactions and the last stable offset.
+ *
+ * @param clock the time of the coordinators
+ */
+public record TransactionFeature(CoordinatorClock clock) implements BrokerFeature {
+    private static final Duration HANGING_INTERVAL = Duration.ofMinutes(1);
+
+    @Override
+    public List<ConfigKey<?>> settings() {
+        return TransactionSettings.KEYS;
+    }
+
+    @Override
+    public Instance create(Settings settings, TopicDirectory topics) {
+        TransactionSettings own = TransactionSettings.from(settings);
+        return context -> install(context, own, settings.get(TopicKeys.TRANSACTIONS_TOPIC_PARTITIONS));
+    }
+
+    private void install(FeatureContext context, TransactionSettings settings, int partitions) {
+        KernelServices kernel = context.kernel();
+        ClusterMetadata metadata = kernel.metadata();
+        MarkerDelivery markers = new MarkerDelivery(
+                kernel.self(), kernel.hosted(), metadata::image, kernel.directory()::leader, kernel.peers());
+        TransactionServices services = new TransactionServices(
+                settings,
+                new ImageTopics(metadata::latest),
+                clock,
+                () -> metadata.image().level(),
+                new MarkerSender(markers));
+        CoordinatorRuntime<TransactionCoordinator> coordinators = CoordinatorInstallation.install(
+                context, services.coordinatorType(), partitions, FeatureLevel.TRANSACTIONS);
+        new TransactionHandlers(kernel, coordinators, markers).addTo(context.requests());
+
+        KnownTransactions known = new KnownTransactions(metadata::image, kernel.peers());
+        HangingTransactions hanging =
+                new HangingTransactions(kernel.hosted(), known, settings.maxTimeout(), System::nanoTime);
+        context.addJob(Worker.of("hanging-transactions", HANGING_INTERVAL, hanging::look));
+        context.provide(TransactionCheck.class, new TransactionQuestions(kernel.self(), coordinators, kernel.peers()));
+        context.provide(TransactionOutcomes.class, known);
+    }
+}

@@ -1,0 +1,37 @@
+package io.gokafka.broker.hosting;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The internal topics of this broker's features.
+ *
+ * <p>Threading: safe for use by several threads. All topics are added before the first partition is opened.
+ */
+public final class InternalTopics {
+    private final Map<String, InternalTopic> byName = new ConcurrentHashMap<>();
+
+    /** Adds a topic; throws {@link IllegalStateException} when the name is taken. */
+    public void add(InternalTopic topic) {
+        if (byName.putIfAbsent(topic.name(), topic) != null) {
+            throw new IllegalStateException("two features have the topic '" + topic.name() + "'");
+        }
+    }
+
+    /** Whether a feature of this broker has the topic. */
+    public boolean has(String name) {
+        return byName.containsKey(name);
+    }
+
+    /** The topic of a name; throws {@link RequestException} with {@code UNSUPPORTED} when no feature of this broker has the topic. */
+    public InternalTopic require(String name) {
+        InternalTopic topic = byName.get(name);
+        if (topic == null) {
+            throw new RequestException(
+                    ErrorCode.UNSUPPORTED, "this broker runs without the feature that has the topic '" + name + "'");
+        }
+        return topic;
+    }
+}

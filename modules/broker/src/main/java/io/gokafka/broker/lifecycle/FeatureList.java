@@ -1,0 +1,48 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.FeatureContext;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** The features of one broker. Passes each call on to all of them, in the order of the list. */
+record FeatureList(List<BrokerFeature.Instance> instances) implements BrokerFeature.Instance {
+    static FeatureList create(List<BrokerFeature> features, Settings settings, TopicDirectory topics) {
+        return new FeatureList(features.stream()
+                .map(feature -> feature.create(settings, topics))
+                .toList());
+    }
+
+    @Override
+    public void install(FeatureContext context) {
+        instances.forEach(feature -> feature.install(context));
+    }
+
+    @Override
+    public Requests watch(Requests requests) {
+        return wrap(requests, BrokerFeature.Instance::watch);
+    }
+
+    @Override
+    public Consensus watch(Consensus consensus) {
+        return wrap(consensus, BrokerFeature.Instance::watch);
+    }
+
+    @Override
+    public Security watch(String transport, Security security) {
+        return wrap(security, (feature, inner) -> feature.watch(transport, inner));
+    }
+
+    private <T> T wrap(T part, BiFunction<BrokerFeature.Instance, T, T> watch) {
+        T wrapped = part;
+        for (BrokerFeature.Instance feature : instances) {
+            wrapped = watch.apply(feature, wrapped);
+        }
+        return wrapped;
+    }
+}

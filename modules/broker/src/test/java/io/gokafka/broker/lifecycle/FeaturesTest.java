@@ -1,0 +1,283 @@
+package io.gokafka.broker.lifecycle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.Acks;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.FindTransactionCoordinator;
+import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.ListTransactions;
+import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.config.ConfigLoader;
+import io.gokafka.broker.coordinator.CoordinatorErrors;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.broker.feature.BuiltInFeatures;
+import io.gokafka.broker.feature.group.GroupFeature;
+import io.gokafka.broker.feature.management.ManagementFeature;
+import io.gokafka.broker.feature.transaction.TransactionFeature;
+import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.tck.consensus.Await;
+import io.gokafka.tck.consensus.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whole brokers in this process, with all features or without some. */
+final class FeaturesTest {
+    private static final String TOPIC = "orders";
+    private static final String GROUP = "readers";
+    private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
+    private static final InitProducer TRANSACTIONAL = new InitProducer(
+            Optional.of(new InitProducer.Transactional("writer", Duration.ofMinutes(1), Optional.empty())));
+    private static final DescribeConfig OF_GROUP = new DescribeConfig(new DescribeConfig.Resource.Group(GROUP));
+
+    @TempDir
+    private Path folder;
+
+    private final Plugins plugins = Plugins.discover(List.of());
+    private final ClientTransport connections = plugins.clientTransport("grpc").open(Settings.defaults());
+    private final int raftPort = FreePorts.next();
+    private final List<RunningBroker> started = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        connections.close();
+        started.forEach(RunningBroker::close);
+    }
+
+    @Test
+    void everyRequestHasAHandler() {
+        Set<Class<?>> unhandled = new HashSet<>(List.of(Request.class.getPermittedSubclasses()));
+        List<BrokerFeature> features = new ArrayList<>(BuiltInFeatures.all());
+        features.add((_, _) -> context -> unhandled.removeAll(context.requests().kinds()));
+        start(features);
+        assertEquals(Set.of(), unhandled, "add a handler in RequestHandlers or in a feature");
+    }
+
+    @Test
+    void aBrokerWithoutTransactionsServesRecordsAndGroups() {
+        start(without(TransactionFeature.class));
+        assertServesRecords();
+        commitOffset(1);
+        assertEquals(1, committedOffset());
+        assertEquals(200, http("/metrics").status());
+        assertMissing(new FindTransactionCoordinator("writer"));
+        assertMissing(TRANSACTIONAL);
+    }
+
+    @Test
+    void aBrokerWithoutGroupsServesRecordsAndTransactions() {
+        start(without(GroupFeature.class));
+        assertServesRecords();
+        Await.until(
+                "the cluster has transactions",
+                () -> tryAsk(new FindTransactionCoordinator("writer")).isPresent());
+        InitProducer.Result id = retry(TRANSACTIONAL);
+        ProducerIdentity producer = new ProducerIdentity(id.producerId(), id.producerEpoch());
+        assertEquals(0, ask(new DescribeStatus()).counts().groups());
+        assertEquals(200, http("/metrics").status());
+        assertMissing(new FindCoordinator(GROUP));
+        assertMissing(OF_GROUP);
+        assertMissing(new JoinTransaction("writer", producer, List.of(), Optional.of(GROUP), false));
+        assertEquals(
+                Map.of(),
+                ask(new JoinTransaction("writer", producer, List.of(PARTITION), Optional.empty(), false))
+                        .failures());
+    }
+
+    @Test
+    void aBrokerWithoutManagementServesRecordsAndHealthProbes() {
+        start(without(ManagementFeature.class));
+        assertServesRecords();
+        assertMissing(new DescribeStatus());
+        assertEquals(200, http("/health/ready").status());
+        assertEquals(200, http("/cluster").status());
+        assertEquals(404, http("/metrics").status());
+        assertEquals(404, http("/api/topics").status());
+    }
+
+    @Test
+    void theKernelAloneServesRecords() {
+        start(List.of());
+        assertServesRecords();
+        assertMissing(new ListGroups());
+        assertMissing(new ListTransactions());
+        assertMissing(new DescribeStatus());
+    }
+
+    @Test
+    void theSettingsOfAMissingFeatureAreRefused() {
+        ConfigException refusal = assertThrows(
+                ConfigException.class,
+                () -> start(without(TransactionFeature.class), Map.of("transaction-max-ids", "5")));
+        assertTrue(String.valueOf(refusal.getMessage()).contains("transaction-max-ids"), refusal.getMessage());
+    }
+
+    /** Opened as an ordinary topic, the internal topic would lose the offsets to retention. */
+    @Test
+    void theInternalTopicOfAMissingFeatureStaysClosedAndWhole() {
+        start(BuiltInFeatures.all());
+        assertServesRecords();
+        commitOffset(1);
+
+        start(List.of());
+        Await.until(
+                "the broker says why the topic is not opened",
+                () -> http("/health/ready").body().contains("without the feature that has the topic"));
+        assertEquals(1, retry(produce(TestBatches.plain("second"))).baseOffset());
+
+        start(BuiltInFeatures.all());
+        assertEquals(1, committedOffset());
+    }
+
+    @Test
+    void aFeatureThatComesAfterItsUserStopsTheStart() {
+        IllegalStateException refusal = assertThrows(
+                IllegalStateException.class, () -> start(BuiltInFeatures.all().reversed()));
+        assertTrue(String.valueOf(refusal.getMessage()).contains("first in the list"), refusal.getMessage());
+    }
+
+    private static List<BrokerFeature> without(Class<? extends BrokerFeature> missing) {
+        return BuiltInFeatures.all().stream()
+                .filter(feature -> !missing.isInstance(feature))
+                .toList();
+    }
+
+    private void start(List<BrokerFeature> features) {
+        start(features, Map.of());
+    }
+
+    /** Stops the broker that runs, and starts one on the same data. */
+    private void start(List<BrokerFeature> features, Map<String, String> more) {
+        started.forEach(RunningBroker::close);
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "data-dir", folder.toString(),
+                "raft-addr", "127.0.0.1:" + raftPort,
+                "grpc-addr", "127.0.0.1:0",
+                "http-addr", "127.0.0.1:0",
+                "transports", "grpc",
+                "offsets-topic-partitions", "1",
+                "transactions-topic-partitions", "1",
+                "shutdown-timeout", "0ms"));
+        settings.putAll(more);
+        started.add(BrokerStartup.start(
+                ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, features, "test"));
+        Await.result(started.getLast().ready());
+    }
+
+    private void assertServesRecords() {
+        assertEquals(0, ask(new InitProducer()).producerEpoch());
+        ask(new CreateTopic(TOPIC, 1, 1, Map.of(), false));
+        RecordBatch batch = TestBatches.plain("first");
+        assertEquals(0, retry(produce(batch)).baseOffset());
+        Fetch fetch = new Fetch(
+                List.of(new Fetch.Partition(TOPIC, 0, 0, 1 << 20)), 1, 1 << 20, Duration.ofSeconds(20), false);
+        try (Fetch.Result fetched = ask(fetch)) {
+            assertEquals(
+                    batch.sizeInBytes(),
+                    fetched.partitions().getFirst().records().size());
+        }
+    }
+
+    private static Produce produce(RecordBatch batch) {
+        return new Produce(TOPIC, 0, Acks.ALL, batch, Duration.ofSeconds(20));
+    }
+
+    private void commitOffset(long offset) {
+        retry(new FindCoordinator(GROUP));
+        CommitOffsets commit = new CommitOffsets(
+                GROUP, Optional.empty(), Map.of(PARTITION, CommittedOffset.of(offset)), Optional.empty());
+        assertEquals(Map.of(), retry(commit).failures());
+    }
+
+    private long committedOffset() {
+        FetchOffsets.Result found = retry(new FetchOffsets(GROUP, Optional.empty(), Optional.empty()));
+        return Objects.requireNonNull(found.offsets().get(PARTITION)).offset();
+    }
+
+    private void assertMissing(Request<?> request) {
+        Throwable refusal = Await.failure(submit(request));
+        assertTrue(CoordinatorErrors.hasCode(refusal, ErrorCode.UNSUPPORTED), refusal.toString());
+        assertTrue(String.valueOf(refusal.getMessage()).contains("runs without the feature"), refusal.getMessage());
+    }
+
+    private <R extends Response> R ask(Request<R> request) {
+        return Await.result(submit(request));
+    }
+
+    /** As clients do while a partition has no leader yet. */
+    private <R extends Response> R retry(Request<R> request) {
+        return Await.value(request + " is answered", () -> tryAsk(request));
+    }
+
+    private <R extends Response> Optional<R> tryAsk(Request<R> request) {
+        return Await.result(submit(request).handle((answer, _) -> Optional.ofNullable(answer)));
+    }
+
+    private <R extends Response> CompletableFuture<R> submit(Request<R> request) {
+        return connections.broker(address("grpc")).submit(request, RequestContext.LOCAL);
+    }
+
+    private record Page(int status, String body) {}
+
+    private Page http(String path) {
+        URI uri = URI.create("http://" + address(BrokerInfo.HTTP) + path);
+        try {
+            HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+            int status = connection.getResponseCode();
+            try (InputStream body = status == 200 ? connection.getInputStream() : connection.getErrorStream()) {
+                return new Page(status, new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            } finally {
+                connection.disconnect();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private HostPort address(String endpoint) {
+        return started.getLast().info().endpoint(endpoint).orElseThrow();
+    }
+}
