@@ -52,7 +52,7 @@ public record RaftSettings(
                     "4MiB",
                     64 << 10,
                     256 * MIB,
-                    "How many bytes of a partition may be on their way to one replica before it answers.");
+                    "The most unacknowledged bytes of a partition that a leader sends to one follower.");
             maxInFlight = ConfigKey.bytes(
                     prefix + "max-in-flight",
                     "16MiB",
@@ -64,7 +64,7 @@ public record RaftSettings(
                     "5s",
                     Duration.ZERO,
                     Duration.ofMinutes(1),
-                    "How long a producer waits for room before it is told that the partition is overloaded.");
+                    "How long a producer waits for room before it gets the error that the partition is overloaded.");
             voteTimeout = ConfigKey.duration(
                     prefix + "vote-timeout",
                     "400ms",
@@ -74,13 +74,14 @@ public record RaftSettings(
             rebalanceLeaders = ConfigKey.flag(
                     prefix + "rebalance-leaders",
                     true,
-                    "Whether leadership goes back to a partition's preferred replica once that has caught up.");
+                    "Whether leadership returns to a partition's preferred replica once that replica has caught up,"
+                            + " like Kafka's auto.leader.rebalance.enable.");
             rebalanceDelay = ConfigKey.duration(
                     prefix + "rebalance-delay",
                     "5s",
                     Duration.ofMillis(100),
                     Duration.ofHours(1),
-                    "How long the preferred replica must be there before leadership goes back to it.");
+                    "How long the preferred replica must be available before leadership returns to it.");
             catchUpTimeout = ConfigKey.duration(
                     prefix + "catch-up-timeout",
                     "5m",

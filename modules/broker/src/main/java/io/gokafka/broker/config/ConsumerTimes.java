@@ -45,34 +45,34 @@ public record ConsumerTimes(Duration session, Duration heartbeat, Range sessions
     private static final ConfigKey<Duration> SESSION = session(
             "group-session-timeout",
             "45s",
-            "A member of a consumer group that is not heard of for so long has left; its partitions go to the others."
-                    + " A single group can have its own: kafka-configs --entity-type groups.");
+            "A group member without a heartbeat for this long is removed, and its partitions go to other"
+                    + " members. A group can override this setting: kafka-configs --entity-type groups.");
 
     private static final ConfigKey<Duration> HEARTBEAT = heartbeat(
             "group-heartbeat-interval",
             "5s",
-            "How often the members of a group are asked for a heartbeat; at most half of group-session-timeout. When that is set"
-                    + " to less than twice the default, and this is not set, it is a fifth of it.");
+            "How often group members send a heartbeat; at most half of group-session-timeout. If this is"
+                    + " unset and group-session-timeout is below 10s, the interval is a fifth of that timeout.");
 
     private static final ConfigKey<Duration> LEAST_SESSION = session(
             "group-consumer-min-session-timeout",
             "45s",
-            "The shortest session timeout that a single group may be given, by its consumer.session.timeout.ms.");
+            "The lowest consumer.session.timeout.ms that can be set for a group.");
 
     private static final ConfigKey<Duration> MOST_SESSION = session(
             "group-consumer-max-session-timeout",
             "60s",
-            "The longest session timeout that a single group may be given.");
+            "The highest consumer.session.timeout.ms that can be set for a group.");
 
     private static final ConfigKey<Duration> LEAST_HEARTBEAT = heartbeat(
             "group-consumer-min-heartbeat-interval",
             "5s",
-            "The shortest heartbeat interval that a single group may be given, by its consumer.heartbeat.interval.ms.");
+            "The lowest consumer.heartbeat.interval.ms that can be set for a group.");
 
     private static final ConfigKey<Duration> MOST_HEARTBEAT = heartbeat(
             "group-consumer-max-heartbeat-interval",
             "15s",
-            "The longest heartbeat interval that a single group may be given.");
+            "The highest consumer.heartbeat.interval.ms that can be set for a group.");
 
     /** All keys, for the configuration reference. */
     public static final List<ConfigKey<?>> KEYS =

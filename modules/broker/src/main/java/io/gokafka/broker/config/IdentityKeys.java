@@ -21,8 +21,8 @@ public final class IdentityKeys {
             "id",
             "node1",
             "1 to 64 of A-Z a-z 0-9 . _ -, beginning with a letter or digit",
-            "This broker's name, unique in its cluster. It is written into the data directory, which serves one name"
-                    + " only.",
+            "This broker's name, unique in its cluster. The data directory stores the name, and cannot be"
+                    + " used under another name.",
             BrokerId::new);
 
     public static final ConfigKey<Path> DATA_DIR = ConfigKey.path(
@@ -34,14 +34,14 @@ public final class IdentityKeys {
     public static final ConfigKey<HostPort> RAFT_ADDR = ConfigKey.address(
             "raft-addr",
             "127.0.0.1:19092",
-            "Where this broker listens for the other brokers' replication traffic. Without security=required, whoever reaches it can"
-                    + " write to the cluster.");
+            "Where this broker listens for replication traffic. Without security=required, whoever reaches"
+                    + " this port can write to the cluster.");
 
     public static final ConfigKey<HostPort> RAFT_ADVERTISED_ADDR = ConfigKey.address(
             "raft-advertised-addr",
             "",
-            "The address of raft-addr as the other brokers reach it. Unset, it is raft-addr itself; needed when that is"
-                    + " a wildcard such as 0.0.0.0.");
+            "The address at which other brokers reach raft-addr. Default: raft-addr. Required when raft-addr"
+                    + " is a wildcard such as 0.0.0.0.");
 
     public static final ConfigKey<HostPort> HTTP_ADDR = ConfigKey.address(
             "http-addr",
@@ -51,31 +51,32 @@ public final class IdentityKeys {
     public static final ConfigKey<HostPort> HTTP_ADVERTISED_ADDR = ConfigKey.address(
             "http-advertised-addr",
             "",
-            "The address of http-addr as others reach it. Unset, it is http-addr itself; needed when that is a wildcard"
-                    + " such as 0.0.0.0.");
+            "The address at which others reach http-addr. Default: http-addr. Required when http-addr is a"
+                    + " wildcard such as 0.0.0.0.");
 
     public static final ConfigKey<List<HostPort>> JOIN_ADDR = new ConfigKey<>(
             "join-addr",
             "",
             "host:port, comma separated",
-            "Members of the cluster to join, by their client or HTTP address; any one that answers will do. Unset, a"
-                    + " new broker starts a cluster of its own. A broker that is a member already comes back without it.",
+            "The gRPC or HTTP addresses of members of the cluster to join; one that answers is enough. Unset,"
+                    + " a new broker starts its own cluster. A member does not need this setting to rejoin.",
             IdentityKeys::addresses);
 
     public static final ConfigKey<Map<BrokerId, HostPort>> RAFT_PEERS = new ConfigKey<>(
             "raft-peers",
             "",
             "id@host:port, comma separated",
-            "Where other brokers listen for replication traffic now, as node2@10.0.0.2:19092; goes over what this broker"
-                    + " remembers of them. Needed for one start, when the addresses of all brokers have changed at once: they"
-                    + " cannot find each other then. Remove it when the cluster is up.",
+            "The current Raft addresses of other brokers, such as node2@10.0.0.2:19092. Overrides the stored"
+                    + " addresses. Needed for one start after the addresses of all brokers have changed at once. Remove"
+                    + " the setting when the cluster is up.",
             IdentityKeys::peers);
 
     public static final ConfigKey<Optional<String>> RACK = new ConfigKey<>(
             "broker-rack",
             "",
             "1 to 128 characters",
-            "The rack or zone that this broker stands in. New replicas are spread over racks, and Kafka consumers with client.rack read from their own.",
+            "This broker's rack or zone, like Kafka's broker.rack. New replicas are spread over racks, and"
+                    + " Kafka consumers with client.rack fetch from their own rack.",
             IdentityKeys::rack);
 
     private IdentityKeys() {}

@@ -11,29 +11,29 @@ public final class IntegrityKeys {
             "256MiB",
             0,
             1L << 40,
-            "With less space than this on the disk of data-dir, no records are accepted until there is space again; reads go"
-                    + " on. Of a disk smaller than twenty times this, a twentieth is kept back. 0: nothing is.");
+            "With less free space on the disk of data-dir, the broker refuses records; reads continue. The"
+                    + " reserve is at most a twentieth of the disk. 0 disables the reserve.");
 
     public static final ConfigKey<Long> SCRUB_RATE = ConfigKey.bytes(
             "scrub-rate",
             "8MiB",
             0,
             1L << 40,
-            "How many bytes a second are read in the background to find damage in stored data before anybody needs it. 0: it"
-                    + " is not looked for.");
+            "Bytes per second that the background scrub reads to find damage in stored data. 0 disables the"
+                    + " scrub.");
 
     public static final ConfigKey<Duration> SCRUB_INTERVAL = ConfigKey.duration(
             "scrub-interval",
             "7d",
             Duration.ofSeconds(1),
             Duration.ofDays(365),
-            "How often each log is read as a whole for that, if scrub-rate allows.");
+            "How often the scrub reads each log completely, if scrub-rate allows.");
 
     public static final ConfigKey<Boolean> METADATA_ACCEPT_LOSS = ConfigKey.flag(
             "metadata-accept-loss",
             false,
-            "Lets the metadata's log vote again after a damaged journal has cost it its vote. The last changes of the"
-                    + " metadata may be lost. Set it for one start, and only when the metadata cannot elect a leader.");
+            "Lets this broker's metadata replica vote again after a damaged journal. The last metadata"
+                    + " changes may be lost. Set this for one start, and only when the metadata cannot elect a leader.");
 
     private IntegrityKeys() {}
 

@@ -11,23 +11,22 @@ public final class LimitKeys {
             "1048588",
             1 << 10,
             32 << 20,
-            "The largest record batch that is accepted, after compression: 1 MiB and its framing, as Apache Kafka's"
-                    + " message.max.bytes. A single record cannot be larger either.");
+            "The largest record batch after compression, like Kafka's message.max.bytes. This also limits a"
+                    + " single record.");
 
     public static final ConfigKey<Long> MAX_REQUEST_BYTES = ConfigKey.bytes(
             "max-request-bytes",
             "16MiB",
             64 << 10,
             256 << 20,
-            "The largest request that is read into memory. It leaves room for a batch of max-record-bytes and 16 KiB of"
-                    + " request around it.");
+            "The largest request that is read into memory. Must be at least 16 KiB above max-record-bytes.");
 
     public static final ConfigKey<Duration> SHUTDOWN_TIMEOUT = ConfigKey.duration(
             "shutdown-timeout",
             "10s",
             Duration.ZERO,
             Duration.ofMinutes(5),
-            "How long a broker that is stopped takes at most to hand its partitions' leadership to other brokers.");
+            "The longest time that a stopping broker spends on handing over its leadership.");
 
     /** What a request needs around its batch. */
     static final long REQUEST_OVERHEAD_BYTES = 16 << 10;

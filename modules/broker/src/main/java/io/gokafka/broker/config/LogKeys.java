@@ -10,23 +10,23 @@ public final class LogKeys {
     public static final ConfigKey<Durability> DURABILITY = ConfigKey.choice(
             "durability",
             Durability.SYNC,
-            "sync: every replica has a record on its disk before it acknowledges it. os: the operating system's page"
-                    + " cache is enough, as in Apache Kafka's default; a power failure of a majority of the replicas then"
-                    + " loses what was not written yet.");
+            "sync: a replica syncs a record to disk before it acknowledges the record. os: the page cache is"
+                    + " enough, as with Kafka's defaults; a power loss on a majority of the replicas can then lose"
+                    + " acknowledged records.");
 
     public static final ConfigKey<Long> SEGMENT_BYTES = ConfigKey.bytes(
             "segment-bytes",
             "256MiB",
             1 << 20,
             1 << 30,
-            "A log is kept in segments. One is closed when a batch would make it larger than this.");
+            "A log segment is rolled when a batch would make it larger than this.");
 
     public static final ConfigKey<Duration> SEGMENT_AGE = ConfigKey.duration(
             "segment-age",
             "7d",
             Duration.ofMinutes(1),
             Duration.ofDays(3650),
-            "A segment is also closed by a batch that is so much younger than the segment's first one.");
+            "A log segment is also rolled by a batch that is this much newer than the segment's first batch.");
 
     private LogKeys() {}
 

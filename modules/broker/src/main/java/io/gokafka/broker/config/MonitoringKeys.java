@@ -39,13 +39,14 @@ public final class MonitoringKeys {
     public static final ConfigKey<ConsoleMode> CONSOLE = ConfigKey.choice(
             "console",
             ConsoleMode.AUTO,
-            "The web console and its API at http-addr. With auto, only users who have logged in can change something; with write, all who"
-                    + " are let in can; with read, nobody can.");
+            "The web console and its API at http-addr. auto: only logged-in users can make changes. write:"
+                    + " clients without a login can too, if they are admitted. read: nobody can.");
 
     public static final ConfigKey<RecordsShown> CONSOLE_RECORDS = ConfigKey.choice(
             "console-records",
             RecordsShown.LOOPBACK,
-            "Where the console shows records without a login: only when http-addr is on loopback, or everywhere. With nowhere, it shows none after a login either.");
+            "Where the console shows records without a login. loopback: only when http-addr is on loopback."
+                    + " nowhere: not even after a login.");
 
     public static final ConfigKey<List<String>> CONSOLE_HOSTS = ConfigKey.list(
             "console-hosts",
@@ -57,13 +58,13 @@ public final class MonitoringKeys {
             true,
             "Whether requests, traffic and syncs are counted, lag is collected in the background, and /metrics answers.");
 
-    public static final ConfigKey<LineFormat> LOG_FORMAT = ConfigKey.choice(
-            "log-format", LineFormat.TEXT, "The form of the lines that the broker logs to standard error.");
+    public static final ConfigKey<LineFormat> LOG_FORMAT =
+            ConfigKey.choice("log-format", LineFormat.TEXT, "The format of the broker's log on standard error.");
 
     public static final ConfigKey<LogLevel> LOG_LEVEL = ConfigKey.choice(
             "log-level",
             LogLevel.INFO,
-            "How much the broker logs at its start. 'gokafka brokers log-level' changes it while it runs.");
+            "The log level at the start. 'gokafka brokers log-level' changes the level of a running broker.");
 
     private MonitoringKeys() {}
 

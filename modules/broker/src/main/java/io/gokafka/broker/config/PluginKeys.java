@@ -8,25 +8,23 @@ public final class PluginKeys {
     public static final ConfigKey<String> STORAGE = ConfigKey.text(
             "storage",
             "file",
-            "The storage plugin, by the name it gives itself. \"gokafka plugins list\" shows what is there. A data"
+            "The name of the storage plugin. \"gokafka plugins list\" shows the installed plugins. A data"
                     + " directory belongs to the storage that wrote it.");
 
     public static final ConfigKey<String> CONSENSUS = ConfigKey.text(
-            "consensus",
-            "jgroups",
-            "The consensus plugin, by the name it gives itself. All brokers of a cluster use the same one.");
+            "consensus", "jgroups", "The name of the consensus plugin. All brokers of a cluster use the same one.");
 
     public static final ConfigKey<List<String>> TRANSPORTS = ConfigKey.list(
             "transports",
             "grpc,kafka",
-            "The transport plugins that serve clients, by the names they give themselves. One that is named must be there;"
-                    + " of the default, one that is not installed is left out.");
+            "The names of the transport plugins that serve clients. A plugin that you name must be installed."
+                    + " A default plugin that is not installed is skipped.");
 
     public static final ConfigKey<List<String>> PLUGIN_DIRS = ConfigKey.list(
             "plugin-dirs",
             "",
-            "More folders to look for plugins in, beside the plugins folder of the installation. Each sub-folder that"
-                    + " holds jars is one plugin.");
+            "More directories with plugins, beside the installation's plugins directory. Each subdirectory"
+                    + " with jars is one plugin.");
 
     private PluginKeys() {}
 

@@ -18,8 +18,8 @@ public final class RetentionKeys {
             "retention-time",
             "7d",
             "none, or a time span of 1ms or more",
-            "A segment of a log is deleted when its newest record is older than this, unless its topic has"
-                    + " retention.ms.",
+            "A segment is deleted when its newest record is older than this. A topic's retention.ms overrides"
+                    + " this setting.",
             text -> limit(text, span -> Quantities.duration(span, WEEK).toMillis()));
 
     /** Bytes; -1 for no limit. */
@@ -27,8 +27,8 @@ public final class RetentionKeys {
             "retention-bytes",
             NONE,
             "none, or 0 bytes or more",
-            "The oldest segments of a partition are deleted while the others have so many bytes, unless its topic has"
-                    + " retention.bytes.",
+            "A partition's oldest segment is deleted while the other segments have at least this size. A"
+                    + " topic's retention.bytes overrides this setting.",
             text -> limit(text, bytes -> Quantities.bytes(bytes, USUAL_BYTES)));
 
     public static final ConfigKey<Duration> CHECK_INTERVAL = ConfigKey.duration(
@@ -43,24 +43,24 @@ public final class RetentionKeys {
             "15s",
             Duration.ofMillis(100),
             Duration.ofDays(1),
-            "How often a partition's leader looks for segments to compact, where the topic's cleanup.policy says so;"
-                    + " with a shorter retention-check-interval, as often as that says.");
+            "How often the leader of a compacted partition looks for segments to compact. A shorter"
+                    + " retention-check-interval overrides this setting.");
 
     public static final ConfigKey<Duration> PRODUCER_ID_EXPIRATION = ConfigKey.duration(
             "producer-id-expiration",
             "1d",
             Duration.ofSeconds(1),
             Duration.ofDays(365),
-            "A partition forgets an idempotent producer that has sent it nothing for so long; what it sends then is"
-                    + " taken as a beginning.");
+            "A partition forgets an idempotent producer that is idle for this long. The producer's next batch"
+                    + " counts as that of a new producer.");
 
     public static final ConfigKey<Long> COMPACTION_MEMORY = ConfigKey.bytes(
             "compaction-memory",
             "64MiB",
             1 << 20,
             4L << 30,
-            "Memory to remember keys in while a log is compacted, 32 bytes a key. With more keys than that, it takes"
-                    + " more than one round.");
+            "Memory for the keys of the log that is being compacted, at 32 bytes per key. More keys take more"
+                    + " passes.");
 
     private RetentionKeys() {}
 

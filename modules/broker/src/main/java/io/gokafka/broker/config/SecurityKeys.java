@@ -23,30 +23,30 @@ public final class SecurityKeys {
     public static final ConfigKey<SecurityMode> MODE = ConfigKey.choice(
             "security",
             SecurityMode.OFF,
-            "With required, all ports need TLS, and a user may do only what a rule allows; 'gokafka secure init' sets that up."
-                    + " A running cluster gets there by way of allowed and preferred, which also serve plain connections.");
+            "With required, all ports need TLS, and a user may do only what an ACL allows; 'gokafka secure"
+                    + " init' sets that up. A running cluster gets there through allowed and preferred, which also"
+                    + " accept plaintext connections.");
 
     public static final ConfigKey<Optional<Path>> CERTIFICATE = file(
             "tls-certificate-file",
             "The broker's certificate with its chain, as PEM, DER, PKCS#12 or JKS. The TLS files are read again when they change.");
 
     public static final ConfigKey<Optional<Path>> KEY =
-            file("tls-key-file", "The private key of that certificate, unless tls-certificate-file has it.");
+            file("tls-key-file", "The broker's private key, unless tls-certificate-file has it.");
 
-    public static final ConfigKey<Optional<Path>> AUTHORITIES = file(
-            "tls-ca-file",
-            "The authorities that sign the certificates of brokers. They may sign those of clients, too.");
+    public static final ConfigKey<Optional<Path>> AUTHORITIES =
+            file("tls-ca-file", "The CAs that sign broker certificates. They may sign client certificates too.");
 
     public static final ConfigKey<Optional<Path>> CLIENTS_CERTIFICATE = file(
             "tls-clients-certificate-file",
-            "The certificate that the Kafka, gRPC and HTTP ports show to clients, with its chain, as one of a public authority."
-                    + " Unset, they show tls-certificate-file.");
+            "The certificate chain that the Kafka, gRPC and HTTP ports present to clients, for example from a"
+                    + " public CA. Default: tls-certificate-file.");
 
-    public static final ConfigKey<Optional<Path>> CLIENTS_KEY = file(
-            "tls-clients-key-file", "The private key of that certificate, unless tls-clients-certificate-file has it.");
+    public static final ConfigKey<Optional<Path>> CLIENTS_KEY =
+            file("tls-clients-key-file", "The private key for tls-clients-certificate-file, unless that file has it.");
 
-    public static final ConfigKey<Optional<Path>> CLIENTS_AUTHORITIES = file(
-            "tls-clients-ca-file", "More authorities for the certificates of clients. These cannot sign for a broker.");
+    public static final ConfigKey<Optional<Path>> CLIENTS_AUTHORITIES =
+            file("tls-clients-ca-file", "More CAs for client certificates. These CAs cannot sign for a broker.");
 
     public static final ConfigKey<List<Path>> REVOCATIONS = new ConfigKey<>(
             "tls-crl-file",
@@ -57,36 +57,37 @@ public final class SecurityKeys {
             text -> parts(text).map(Path::of).toList());
 
     public static final ConfigKey<Optional<Path>> PASSWORD =
-            file("tls-password-file", "Has the password of key stores and of encrypted keys.");
+            file("tls-password-file", "A file with the password of key stores and encrypted keys.");
 
     public static final ConfigKey<Optional<Pattern>> BROKER_SUBJECTS = new ConfigKey<>(
             "tls-broker-subjects",
             "",
             "a regular expression",
-            "The subjects of brokers' certificates, as CN=node[0-9]+,O=Example. Such a certificate has all rights."
-                    + " Without this and tls-broker-names, a broker's certificate must have the subject of this broker's.",
+            "The subjects of broker certificates, such as CN=node[0-9]+,O=Example. A matching certificate has"
+                    + " all permissions. Without this setting and tls-broker-names, a broker's certificate must have the"
+                    + " same subject as this broker's.",
             SecurityKeys::pattern);
 
     public static final ConfigKey<Optional<Pattern>> BROKER_NAMES = new ConfigKey<>(
             "tls-broker-names",
             "",
             "a regular expression",
-            "A DNS name or URI of brokers' certificates, as spiffe://example.org/kafka. A certificate with such an"
-                    + " alternative name has all rights.",
+            "A DNS name or URI of broker certificates, such as spiffe://example.org/kafka. A certificate with"
+                    + " a matching alternative name has all permissions.",
             SecurityKeys::pattern);
 
     public static final ConfigKey<List<NameSource>> NAME_SOURCES = new ConfigKey<>(
             "tls-name-sources",
             "subject",
             "subject, uri, dns, email, comma separated",
-            "The names in a client's certificate that tls-name-rules are tried on, in this order.",
+            "The names in a client certificate to which tls-name-rules are applied, in this order.",
             SecurityKeys::nameSources);
 
     public static final ConfigKey<UnaryOperator<String>> NAME_RULES = new ConfigKey<>(
             "tls-name-rules",
             "DEFAULT",
             "RULE:pattern/replacement/[LU] or DEFAULT, comma separated",
-            "Makes a user's name from a name in a client's certificate, as Apache Kafka's ssl.principal.mapping.rules."
+            "Maps a name in a client certificate to a user name, like Kafka's ssl.principal.mapping.rules."
                     + " DEFAULT takes the whole name.",
             NameRules::parse);
 
@@ -99,24 +100,25 @@ public final class SecurityKeys {
 
     public static final ConfigKey<Optional<Path>> INITIAL_USERS = file(
             "initial-users-file",
-            "Users that exist before the first start; 'gokafka secure init' writes it. A later change or deletion of such a user wins over the file.");
+            "Users that exist before the first start; 'gokafka secure init' writes this file. A later change"
+                    + " or deletion of such a user overrides the file.");
 
     public static final ConfigKey<Set<String>> SUPER_USERS = new ConfigKey<>(
             "super-users",
             "",
             "names, separated by semicolons",
-            "Users who may do everything, whatever the rules say.",
+            "Users who may do everything, whatever the ACLs say.",
             SecurityKeys::users);
 
     public static final ConfigKey<String> JWKS = ConfigKey.text(
             "oauth-jwks",
             "",
-            "The https address or the file of the public keys that sign tokens. It switches logins by token on.");
+            "The https address or the file of the public keys that sign tokens. Enables OAuth logins.");
 
     public static final ConfigKey<Optional<Path>> PROVIDER_AUTHORITIES = file(
             "oauth-ca-file",
-            "The only authorities that are trusted for the https address of oauth-jwks."
-                    + " Unset, the public authorities and those of tls-ca-file are trusted.");
+            "The only CAs that are trusted for the https address of oauth-jwks. Default: the public CAs and"
+                    + " those of tls-ca-file.");
 
     public static final ConfigKey<String> ISSUER = ConfigKey.text(
             "oauth-issuer",
@@ -135,14 +137,14 @@ public final class SecurityKeys {
             0,
             0,
             1_000_000,
-            "Kafka and gRPC connections from one IP address at a time; further ones are closed. 0 is no limit.");
+            "The most Kafka and gRPC connections from one IP address; further ones are closed. 0 is no limit.");
 
     public static final ConfigKey<Optional<Path>> AUDIT_LOG = file(
             "audit-log",
-            "The file that tells who did what, allowed or refused. A relative path starts at data-dir. Unset, there is none.");
+            "The file of the audit log. A relative path starts at data-dir. Unset, there is no audit log.");
 
     public static final ConfigKey<LineFormat> AUDIT_FORMAT =
-            ConfigKey.choice("audit-format", LineFormat.TEXT, "The form of its lines.");
+            ConfigKey.choice("audit-format", LineFormat.TEXT, "The format of the audit log.");
 
     private SecurityKeys() {}
 

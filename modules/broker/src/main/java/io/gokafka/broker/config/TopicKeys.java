@@ -14,38 +14,39 @@ public final class TopicKeys {
     public static final ConfigKey<Boolean> AUTO_CREATE_TOPICS = ConfigKey.flag(
             "auto-create-topics",
             true,
-            "Whether a topic that does not exist is created when somebody writes to it, or a Kafka client asks for it.");
+            "Whether a missing topic is created when a client produces to it, or a Kafka client asks for its"
+                    + " metadata.");
 
     public static final ConfigKey<Integer> DEFAULT_PARTITIONS = ConfigKey.integer(
             "default-partitions",
             1,
             1,
             MAX_PARTITIONS,
-            "How many partitions a topic gets that is created without saying so.");
+            "The default number of partitions of a new topic, like Kafka's num.partitions.");
 
     public static final ConfigKey<Integer> DEFAULT_REPLICATION_FACTOR = ConfigKey.integer(
             "default-replication-factor",
             3,
             1,
             MAX_REPLICATION_FACTOR,
-            "How many brokers keep each partition of a topic that is created without saying so, and of internal topics."
-                    + " While the cluster has fewer brokers than this, each of them is a replica.");
+            "The default replication factor of a new topic, and that of internal topics. While the cluster"
+                    + " has fewer brokers, each broker has a replica.");
 
     public static final ConfigKey<Integer> OFFSETS_TOPIC_PARTITIONS = ConfigKey.integer(
             "offsets-topic-partitions",
             8,
             1,
             1_000,
-            "How many partitions the internal topic of consumer groups is created with; the groups are spread over"
-                    + " them. Read once in a cluster's life: later changes have no effect.");
+            "The number of partitions of __consumer_offsets. Used only when that topic is created; later"
+                    + " changes have no effect.");
 
     public static final ConfigKey<Integer> TRANSACTIONS_TOPIC_PARTITIONS = ConfigKey.integer(
             "transactions-topic-partitions",
             8,
             1,
             1_000,
-            "How many partitions the internal topic of transactions is created with; the producers are spread over them."
-                    + " Read once in a cluster's life: later changes have no effect.");
+            "The number of partitions of __transaction_state. Used only when that topic is created; later"
+                    + " changes have no effect.");
 
     private TopicKeys() {}
 

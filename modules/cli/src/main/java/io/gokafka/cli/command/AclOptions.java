@@ -21,20 +21,24 @@ final class AclOptions {
             names = "--topic",
             order = 1,
             placeholder = "NAME",
-            description = "A topic; in a rule, 'orders*' is all that begin so, and '*' is all; may be repeated")
+            description = "A topic; in an ACL, 'orders*' is a prefix, and '*' is all topics; may be repeated")
     private List<String> topics = new ArrayList<>();
 
-    @Parameter(names = "--group", order = 2, placeholder = "NAME", description = "Likewise a consumer group")
+    @Parameter(
+            names = "--group",
+            order = 2,
+            placeholder = "NAME",
+            description = "A consumer group, written like --topic")
     private List<String> groups = new ArrayList<>();
 
     @Parameter(
             names = "--transactional-id",
             order = 3,
             placeholder = "NAME",
-            description = "Likewise a transactional id")
+            description = "A transactional id, written like --topic")
     private List<String> transactions = new ArrayList<>();
 
-    @Parameter(names = "--cluster", order = 4, description = "The cluster: its brokers, users, rules and quotas")
+    @Parameter(names = "--cluster", order = 4, description = "The cluster: its brokers, users, ACLs and quotas")
     private boolean cluster;
 
     @Parameter(names = "--read", order = 10, description = "To consume, and to be a member of a group")
@@ -52,13 +56,13 @@ final class AclOptions {
     @Parameter(
             names = "--alter",
             order = 14,
-            description = "To add partitions; on the cluster, to move them and to change users and rules")
+            description = "To add partitions; on the cluster, to reassign partitions and to change users and ACLs")
     private boolean alter;
 
     @Parameter(
             names = "--describe",
             order = 15,
-            description = "To see it; who may read, write, delete or alter may do that, too")
+            description = "To see the resource; read, write, delete and alter imply this")
     private boolean describe;
 
     @Parameter(names = "--all", order = 16, description = "Every operation")
@@ -75,7 +79,7 @@ final class AclOptions {
             names = "--host",
             order = 20,
             placeholder = "ADDRESS",
-            description = "The client's IP address; in a rule also a range, as 10.0.0.0/8 (default: any)")
+            description = "The client's IP address; in an ACL also a range such as 10.0.0.0/8 (default: any)")
     private String host = Acl.ANY;
 
     String host() {

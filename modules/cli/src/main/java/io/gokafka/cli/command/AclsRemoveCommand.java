@@ -11,10 +11,10 @@ import java.util.List;
 
 /** {@code acls remove}: takes back what {@code acls allow} or {@code acls deny} added with the same flags. */
 final class AclsRemoveCommand implements Command {
-    @Parameter(names = "--deny", order = 30, description = "The rules that deny this, not those that allow it")
+    @Parameter(names = "--deny", order = 30, description = "Remove deny ACLs instead of allow ACLs")
     private boolean deny;
 
-    @Parameter(names = "--everything", order = 31, description = "All rules of the user")
+    @Parameter(names = "--everything", order = 31, description = "All ACLs of the user")
     private boolean everything;
 
     @ParametersDelegate

@@ -12,7 +12,7 @@ final class BrokersRemoveCommand implements Command {
     /** Its replicas are copied to other brokers first. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    @Parameter(names = "--cancel", order = 1, description = "Give up a removal that is not complete: the broker stays")
+    @Parameter(names = "--cancel", order = 1, description = "Cancel an unfinished removal: the broker stays")
     private boolean cancel;
 
     @ParametersDelegate

@@ -49,21 +49,21 @@ final class ClusterCommand implements Command {
             names = "--kafka-port",
             order = 4,
             placeholder = "PORT",
-            description = "Likewise for Kafka clients (default 29092)")
+            description = "The first broker's port for Kafka clients (default 29092)")
     private int kafkaPort = 29092;
 
     @Parameter(
             names = "--raft-port",
             order = 5,
             placeholder = "PORT",
-            description = "Likewise for the traffic between brokers (default 19092)")
+            description = "The first broker's port for replication (default 19092)")
     private int raftPort = 19092;
 
     @Parameter(
             names = "--http-port",
             order = 6,
             placeholder = "PORT",
-            description = "Likewise for health and status (default 8080)")
+            description = "The first broker's port for the console, metrics and health (default 8080)")
     private int httpPort = 8080;
 
     @Parameter(names = "--config", order = 7, placeholder = "FILE", description = "Configuration file of every broker")

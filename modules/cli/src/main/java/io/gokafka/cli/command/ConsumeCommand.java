@@ -43,13 +43,13 @@ final class ConsumeCommand implements Command {
                             + " --group beginning or end, where it has no committed offset")
     private @Nullable String from;
 
-    @Parameter(names = "--max-messages", order = 5, placeholder = "N", description = "End after so many records")
+    @Parameter(names = "--max-messages", order = 5, placeholder = "N", description = "Stop after N records")
     private @Nullable Long maxMessages;
 
     @Parameter(
             names = "--follow",
             order = 6,
-            description = "Go on with new records until Ctrl-C, instead of ending at those there are at the start")
+            description = "Wait for new records until Ctrl-C, instead of stopping at the current end")
     private boolean follow;
 
     @Parameter(

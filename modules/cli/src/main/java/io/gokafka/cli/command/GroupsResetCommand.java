@@ -31,7 +31,7 @@ final class GroupsResetCommand implements Command {
             names = "--to",
             order = 2,
             placeholder = "beginning|end|OFFSET|TIME",
-            description = "Where to go on (required); a time is 2025-06-01T12:00:00Z or a time ago, as -1h")
+            description = "The new position (required); a time is 2025-06-01T12:00:00Z, or relative such as -1h")
     private @Nullable String to;
 
     @Parameter(

@@ -44,7 +44,7 @@ final class LineOptions {
             names = "--from-line",
             order = 9,
             placeholder = "N",
-            description = "Begin at this line, to go on after a failure (default 1)")
+            description = "Begin at this line, to resume after a failure (default 1)")
     private @Nullable Long fromLine;
 
     boolean hasFile() {

@@ -25,7 +25,7 @@ final class PluginsListCommand implements Command {
             names = "--set",
             order = 2,
             placeholder = "KEY=VALUE",
-            description = "A setting over those of the file, as plugin-dirs=FOLDER; may be repeated")
+            description = "A setting that overrides the file, such as plugin-dirs=FOLDER; may be repeated")
     private List<String> settings = new ArrayList<>();
 
     @ParametersDelegate

@@ -23,14 +23,14 @@ final class QuotasSetCommand implements Command {
             names = "--user",
             order = 1,
             placeholder = "NAME",
-            description = "Whom it is for; '*' gives it to each user without a quota of its own")
+            description = "The user; '*' sets the default for each user")
     private @Nullable String user;
 
     @Parameter(
             names = "--client-id",
             order = 2,
             placeholder = "ID",
-            description = "Likewise a client id; with --user, that user's")
+            description = "The client id, or '*' for the default; with --user, only for that user")
     private @Nullable String clientId;
 
     @Parameter(
@@ -40,7 +40,11 @@ final class QuotasSetCommand implements Command {
             description = "Bytes a second to each broker, as 10MiB; none takes the limit away")
     private @Nullable String produce;
 
-    @Parameter(names = "--consume", order = 4, placeholder = "BYTES", description = "Likewise from each broker")
+    @Parameter(
+            names = "--consume",
+            order = 4,
+            placeholder = "BYTES",
+            description = "Bytes a second from each broker, or none")
     private @Nullable String consume;
 
     @Parameter(

@@ -40,7 +40,7 @@ final class ServerOptions {
             names = "--http-addr",
             order = 5,
             placeholder = "HOST:PORT",
-            description = "Where /health/live, /health/ready and /cluster answer")
+            description = "Where the console, /metrics, /health/live, /health/ready and /cluster answer")
     private @Nullable String httpAddr;
 
     @Parameter(names = "--data-dir", order = 6, placeholder = "FOLDER", description = "Where logs and votes are kept")
@@ -66,7 +66,7 @@ final class ServerOptions {
             names = "--set",
             order = 9,
             placeholder = "KEY=VALUE",
-            description = "Any other setting, over that of the file and of the environment; may be repeated")
+            description = "Any other setting; overrides the file and the environment; may be repeated")
     private List<String> settings = new ArrayList<>();
 
     /** Joins this member's cluster. */

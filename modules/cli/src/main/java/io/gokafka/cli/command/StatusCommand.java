@@ -15,7 +15,7 @@ final class StatusCommand implements Command {
     private static final Duration EVERY = Duration.ofSeconds(2);
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
-    @Parameter(names = "--watch", order = 1, description = "Stay, and show it anew every two seconds; Ctrl-C ends")
+    @Parameter(names = "--watch", order = 1, description = "Refresh every two seconds, until Ctrl-C")
     private boolean watch;
 
     @ParametersDelegate

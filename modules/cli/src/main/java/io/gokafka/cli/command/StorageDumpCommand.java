@@ -39,10 +39,10 @@ final class StorageDumpCommand implements Command {
             description = "Begin with the batch at this index")
     private @Nullable Long fromIndex;
 
-    @Parameter(names = "--max", order = 4, placeholder = "N", description = "End after so many batches")
+    @Parameter(names = "--max", order = 4, placeholder = "N", description = "Stop after N batches")
     private @Nullable Long max;
 
-    @Parameter(names = "--records", order = 5, description = "Show the records behind their batch, too")
+    @Parameter(names = "--records", order = 5, description = "Also show the records after their batch")
     private boolean records;
 
     @Parameter(

@@ -36,7 +36,7 @@ final class StorageOptions {
             names = "--set",
             order = 81,
             placeholder = "KEY=VALUE",
-            description = "A setting over those of the file; may be repeated")
+            description = "A setting that overrides the file; may be repeated")
     private List<String> settings = new ArrayList<>();
 
     private LoadedConfig load(Invocation invocation) {

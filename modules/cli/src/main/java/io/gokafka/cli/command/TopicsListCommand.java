@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Lists the topics. */
 final class TopicsListCommand implements Command {
-    @Parameter(names = "--internal", order = 1, description = "Also the topics that brokers keep for themselves")
+    @Parameter(names = "--internal", order = 1, description = "Also list the internal topics")
     private boolean internal;
 
     @ParametersDelegate

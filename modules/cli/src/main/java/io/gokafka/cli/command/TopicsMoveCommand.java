@@ -23,16 +23,16 @@ final class TopicsMoveCommand implements Command {
             names = "--to",
             order = 2,
             placeholder = "ID[,ID...]",
-            description = "The brokers that shall keep it, the preferred leader first")
+            description = "The new replicas, the preferred leader first")
     private @Nullable String to;
 
-    @Parameter(names = "--cancel", order = 3, description = "Give up the move that is under way")
+    @Parameter(names = "--cancel", order = 3, description = "Cancel the reassignment in progress")
     private boolean cancel;
 
-    @Parameter(names = "--wait", order = 4, description = "Show the progress, and end when the move has")
+    @Parameter(names = "--wait", order = 4, description = "Show the progress until the reassignment has ended")
     private boolean waits;
 
-    @Parameter(names = "--force", order = 5, description = "Move it even into fewer racks than possible")
+    @Parameter(names = "--force", order = 5, description = "Reassign even into fewer racks than possible")
     private boolean force;
 
     @ParametersDelegate

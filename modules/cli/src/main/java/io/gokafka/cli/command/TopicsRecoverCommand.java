@@ -20,7 +20,7 @@ final class TopicsRecoverCommand implements Command {
     @Parameter(
             names = "--accept-loss",
             order = 1,
-            description = "Go on with what the best replica has that is left (required)")
+            description = "Accept the loss of records that the best remaining replica lacks (required)")
     private boolean acceptLoss;
 
     @ParametersDelegate

@@ -34,13 +34,13 @@ public record JGroupsSettings(
             "2s",
             Duration.ofMillis(500),
             Duration.ofMinutes(5),
-            "A broker that is silent for so long, though connected, is taken for dead.");
+            "A connected broker that is silent for this long counts as dead.");
     private static final ConfigKey<Duration> VERIFY_TIMEOUT = ConfigKey.duration(
             PREFIX + "verify-timeout",
             "100ms",
             Duration.ofMillis(10),
             Duration.ofSeconds(10),
-            "A broker whose connection broke is taken for dead when it does not answer within this time.");
+            "A broker whose connection broke counts as dead if it does not answer within this time.");
 
     /** All keys. */
     public static List<ConfigKey<?>> keys() {

@@ -19,30 +19,29 @@ record FileSettings(long indexInterval, int maxOpenFiles, boolean verifySealed, 
             "4KiB",
             64,
             64L << 20,
-            "Bytes of a segment between two entries of its sparse index; the storage widens it where a segment is so"
-                    + " large that its index would be.");
+            "Bytes of a segment between two entries of its sparse index. The interval is widened for large"
+                    + " segments, to bound the index.");
 
     static final ConfigKey<Integer> MAX_OPEN_FILES = ConfigKey.integer(
             "storage.file.max-open-files",
             8192,
             16,
             1_000_000,
-            "Segment files that are kept open, over all partitions; at most a quarter of what the process may open."
-                    + " Files that are in use at the moment are never closed,"
-                    + " so a broker that serves more readers at a time has more.");
+            "The most open segment files, over all partitions; at most a quarter of ulimit -n. Files in use"
+                    + " are never closed, so many concurrent readers can exceed this limit.");
 
     static final ConfigKey<Boolean> VERIFY_SEALED = ConfigKey.flag(
             "storage.file.verify-sealed",
             false,
-            "Whether a start after a crash verifies the checksums of all segments; if not, only those of the last one,"
-                    + " which is the only one that a crash can damage.");
+            "Whether a start after a crash verifies the checksums of all segments. With false, it verifies"
+                    + " only the last segment, the only one that a crash can damage.");
 
     static final ConfigKey<Long> JOURNAL = ConfigKey.bytes(
             "storage.file.journal",
             "64MiB",
             0,
             4L << 30,
-            "Bytes of the journal in which small syncs of all partitions become one; it grows as it is used. With 0 each"
+            "The largest size of the journal, which combines the small syncs of all partitions. With 0, each"
                     + " partition syncs its own files.");
 
     static List<ConfigKey<?>> keys() {

@@ -20,39 +20,38 @@ record RocksSettings(long memory, long writeBuffers, int maxOpenFiles, long maxW
             "128MiB",
             16L << 20,
             1L << 40,
-            "Native memory, outside the Java heap, for all partitions together: blocks that were read, and what is not"
-                    + " yet in a table.");
+            "Native memory outside the Java heap, for the block cache and the write buffers of all" + " partitions.");
 
     static final ConfigKey<Long> WRITE_BUFFERS = ConfigKey.bytes(
             "storage.rocksdb.write-buffers",
             "64MiB",
             4L << 20,
             64L << 30,
-            "The part of storage.rocksdb.memory for what is not yet in a table; when it is used up, tables are"
-                    + " written. Less than storage.rocksdb.memory.");
+            "The part of storage.rocksdb.memory for write buffers (memtables), which are flushed when it is"
+                    + " used up. Must be less than storage.rocksdb.memory.");
 
     static final ConfigKey<Integer> MAX_OPEN_FILES = ConfigKey.integer(
             "storage.rocksdb.max-open-files",
             1024,
             32,
             1_000_000,
-            "Files that are kept open, over all partitions; at most a quarter of what the process may open.");
+            "The most open files, over all partitions; at most a quarter of ulimit -n.");
 
     static final ConfigKey<Long> MAX_WAL = ConfigKey.bytes(
             "storage.rocksdb.max-wal",
             "256MiB",
             4L << 20,
             64L << 30,
-            "When the write-ahead log is larger, tables are written that make its oldest part superfluous. A start"
-                    + " after a crash reads it all.");
+            "Above this size of the write-ahead log, its oldest part is flushed to tables. A start after a"
+                    + " crash reads the whole write-ahead log.");
 
     static final ConfigKey<Long> MIN_BLOB = ConfigKey.bytes(
             "storage.rocksdb.min-blob",
             "1KiB",
             0,
             1L << 30,
-            "Batches of so many bytes or more are written to files of their own, once; smaller ones stand beside their"
-                    + " keys and are written again when tables are merged.");
+            "Batches of at least this size are written once, to blob files. Smaller batches are stored in the"
+                    + " tables, and are rewritten when tables are merged.");
 
     static List<ConfigKey<?>> keys() {
         return List.of(MEMORY, WRITE_BUFFERS, MAX_OPEN_FILES, MAX_WAL, MIN_BLOB);

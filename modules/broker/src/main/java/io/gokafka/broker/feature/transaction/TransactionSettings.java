@@ -18,24 +18,23 @@ public record TransactionSettings(Duration maxTimeout, Duration expiration, int 
             "15m",
             Duration.ofSeconds(1),
             Duration.ofDays(7),
-            "The longest time that a transaction may be open before it is aborted; a producer that asks for more is refused."
-                    + " Readers of committed records wait for open transactions.");
+            "The highest transaction timeout; a producer that asks for more is refused. Consumers with"
+                    + " read_committed wait for open transactions.");
 
     private static final ConfigKey<Duration> EXPIRATION = ConfigKey.duration(
             "transactional-id-expiration",
             "7d",
             Duration.ofMinutes(1),
             Duration.ofDays(3650),
-            "A transactional id that no producer has used for so long is forgotten. A producer that goes on later has to be started"
-                    + " anew.");
+            "A transactional id expires when it is unused for this long. Its producer must then be restarted.");
 
     private static final ConfigKey<Integer> MAX_IDS = ConfigKey.integer(
             "transaction-max-ids",
             100_000,
             1,
             10_000_000,
-            "The most transactional ids of one partition of the internal topic of transactions; one more has to try again"
-                    + " until others have expired. An id takes some 0.3 KB of memory.");
+            "The most transactional ids per partition of __transaction_state. A producer with a further id"
+                    + " retries until others have expired. An id takes about 0.3 KB of memory.");
 
     /** All keys, for the configuration reference. */
     public static final List<ConfigKey<?>> KEYS = List.of(MAX_TIMEOUT, EXPIRATION, MAX_IDS);

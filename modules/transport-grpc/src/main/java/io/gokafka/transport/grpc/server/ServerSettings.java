@@ -34,8 +34,8 @@ public record ServerSettings(
             "grpc-advertised-addr",
             "",
             "host:port, or nothing",
-            "What clients and other brokers are told to connect to. Default: grpc-addr. Required when that listens on all"
-                    + " addresses (0.0.0.0).",
+            "The address at which clients and other brokers reach grpc-addr. Default: grpc-addr. Required"
+                    + " when grpc-addr is a wildcard such as 0.0.0.0.",
             text -> text.isEmpty() ? Optional.empty() : Optional.of(HostPort.parse(text)));
 
     private static final ConfigKey<Integer> MAX_CONNECTIONS = ConfigKey.integer(
@@ -57,17 +57,17 @@ public record ServerSettings(
             "64MiB",
             1 << 20,
             Integer.MAX_VALUE,
-            "Memory that all requests in progress may take together, and as much again for each of these: answers, what Consume"
-                    + " streams read, what they have sent and clients have not taken. When it is used up, senders are slowed"
-                    + " down, and after some seconds refused with OVERLOADED.");
+            "Memory for all requests in progress. Responses, the reads of Consume streams, and their unread"
+                    + " messages each get the same amount again. At the limit, senders are slowed down, and refused with"
+                    + " OVERLOADED after some seconds.");
 
     private static final ConfigKey<Long> MAX_FETCH = ConfigKey.bytes(
             "grpc-max-fetch-bytes",
             "16MiB",
             1 << 10,
             1 << 30,
-            "Bytes of record batches in one answer, whatever the client asks for; a single larger batch is sent"
-                    + " nevertheless.");
+            "The most bytes of record batches in one response, whatever the client asks for. A single larger"
+                    + " batch is still returned.");
 
     private static final ConfigKey<Duration> DRAIN_TIMEOUT = ConfigKey.duration(
             "grpc-drain-timeout",

@@ -28,14 +28,16 @@ public record ListenerSecurity(Optional<Protocol> first, Map<String, Protocol> n
             "kafka-listener-security",
             "",
             "name:protocol, comma separated",
-            "The same for kafka-listeners, as outside:SASL_SSL. Unset, a listener that is named after a protocol has that, and any other"
-                    + " has that of kafka-addr.",
+            "The security.protocol of each of kafka-listeners, such as outside:SASL_SSL. By default, a"
+                    + " listener that is named after a protocol uses that protocol, and any other uses the protocol of"
+                    + " kafka-addr.",
             ListenerSecurity::parse);
 
     static final ConfigKey<Boolean> NEEDS_CERTIFICATE = ConfigKey.flag(
             "kafka-ssl-needs-certificate",
             true,
-            "Whether an SSL listener refuses clients without a certificate. If not, they are the user ANONYMOUS.");
+            "Whether an SSL listener refuses clients without a certificate. With false, such clients are the"
+                    + " user ANONYMOUS.");
 
     static ListenerSecurity of(Settings settings) {
         Map<String, Protocol> named = settings.get(NAMED);

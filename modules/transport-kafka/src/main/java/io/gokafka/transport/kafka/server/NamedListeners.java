@@ -24,16 +24,16 @@ final class NamedListeners {
             "kafka-listeners",
             "",
             ALLOWED,
-            "Listeners beside kafka-addr, for clients in other networks, as outside://0.0.0.0:39092. A client is told the addresses"
-                    + " of the listener that it has connected to, so all brokers need the same names.",
+            "More listeners, for clients in other networks, such as outside://0.0.0.0:39092. A client gets"
+                    + " the addresses of the listener that it has connected to, so all brokers need the same names.",
             NamedListeners::parse);
 
     static final ConfigKey<Map<String, HostPort>> ADVERTISED = new ConfigKey<>(
             "kafka-advertised-listeners",
             "",
             ALLOWED,
-            "What clients of kafka-listeners are told to connect to, by name. Default: the listener's address. Required for a"
-                    + " listener on all addresses (0.0.0.0).",
+            "The advertised addresses of kafka-listeners, by name. Default: the listener's address. Required"
+                    + " for a listener on a wildcard such as 0.0.0.0.",
             NamedListeners::parse);
 
     private NamedListeners() {}

@@ -38,15 +38,15 @@ public record ServerSettings(
     private static final ConfigKey<HostPort> ADDR = ConfigKey.address(
             "kafka-addr",
             "127.0.0.1:29092",
-            "Where Kafka clients connect (their bootstrap.servers); port 0 takes a free one. When the default is in use, as by another"
-                    + " broker of this machine, a free port is taken.");
+            "Where Kafka clients connect (their bootstrap.servers); port 0 takes a free port. If the default"
+                    + " port is in use, the broker takes a free port too.");
 
     private static final ConfigKey<Optional<HostPort>> ADVERTISED_ADDR = new ConfigKey<>(
             "kafka-advertised-addr",
             "",
             "host:port, or nothing",
-            "What Kafka clients are told to connect to. Default: kafka-addr. Required when that listens on all addresses"
-                    + " (0.0.0.0).",
+            "The address at which Kafka clients reach kafka-addr. Default: kafka-addr. Required when"
+                    + " kafka-addr is a wildcard such as 0.0.0.0.",
             text -> text.isEmpty() ? Optional.empty() : Optional.of(HostPort.parse(text)));
 
     private static final ConfigKey<Integer> MAX_CONNECTIONS = ConfigKey.integer(
@@ -54,33 +54,33 @@ public record ServerSettings(
             10_000,
             1,
             1_000_000,
-            "Connections of users at a time, of some 10 KiB each when idle; further ones are closed. Fewer when the process may"
-                    + " not open enough files (ulimit -n): some are left for the logs.");
+            "The most connections of users; further ones are closed. An idle connection takes about 10 KiB. A"
+                    + " low ulimit -n lowers this limit, so that files are left for the logs.");
 
     private static final ConfigKey<Long> MAX_REQUEST = ConfigKey.bytes(
             "kafka-max-request-bytes",
             "100MiB",
             64 << 10,
             256 << 20,
-            "The largest request of a Kafka client that is read into memory, as Apache Kafka's socket.request.max.bytes;"
-                    + " max-request-bytes when that is larger.");
+            "The largest request of a Kafka client, like Kafka's socket.request.max.bytes. A larger"
+                    + " max-request-bytes overrides this setting.");
 
     private static final ConfigKey<Long> MAX_IN_FLIGHT = ConfigKey.bytes(
             "kafka-max-in-flight-bytes",
             "64MiB",
             1 << 20,
             Integer.MAX_VALUE,
-            "Memory that all requests in progress may take together. When it is used up, no more is read, which slows"
-                    + " senders down. Requests that slow links bring have half of it, and so have those that are larger than half, one at a"
-                    + " time; one that keeps faster clients waiting loses its connection.");
+            "Memory for all requests in progress. At the limit, the broker stops reading, which slows senders"
+                    + " down. Requests from slow links share half of this memory, and a request above half is read only"
+                    + " one at a time. A slow request that blocks faster clients loses its connection.");
 
     private static final ConfigKey<Long> MAX_FETCH = ConfigKey.bytes(
             "kafka-max-fetch-bytes",
             "55MiB",
             1 << 10,
             1 << 30,
-            "Bytes of record batches in one answer, whatever the client asks for; a single larger batch is sent"
-                    + " nevertheless.");
+            "The most bytes of record batches in one response, whatever the client asks for. A single larger"
+                    + " batch is still returned.");
 
     private static final ConfigKey<Integer> MAX_FETCH_SESSIONS = ConfigKey.integer(
             "kafka-max-fetch-sessions",
@@ -95,8 +95,8 @@ public record ServerSettings(
             "10m",
             Duration.ofSeconds(1),
             Duration.ofDays(1),
-            "A connection that neither sends nor takes anything for so long is closed, unless the broker is at work for"
-                    + " it.");
+            "A connection that is idle for this long is closed, unless the broker is working on one of its"
+                    + " requests.");
 
     private static final ConfigKey<Duration> DRAIN_TIMEOUT = ConfigKey.duration(
             "kafka-drain-timeout",

@@ -34,7 +34,8 @@ public record ClassicSettings(Duration minSessionTimeout, Duration maxSessionTim
             "3s",
             Duration.ZERO,
             Duration.ofMinutes(10),
-            "How long a classic group that had no members waits, after each that joins, for more of them to join.");
+            "How long an empty classic group delays its first rebalance after each new member, so that more"
+                    + " members can join.");
 
     /** All keys, for the configuration reference. */
     public static final List<ConfigKey<?>> KEYS =

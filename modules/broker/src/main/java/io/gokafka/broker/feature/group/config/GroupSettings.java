@@ -66,8 +66,8 @@ public record GroupSettings(
             "7d",
             Duration.ofMinutes(1),
             Duration.ofDays(3650),
-            "How long a group's committed offsets are kept after its last member left; "
-                    + "without members ever, after the last commit.");
+            "How long a group's committed offsets are kept after its last member has left. For a group that"
+                    + " never had members, the time counts from the last commit.");
 
     private static final ConfigKey<Integer> MAX_OFFSETS = ConfigKey.integer(
             "group-max-offsets",
@@ -81,8 +81,8 @@ public record GroupSettings(
             50_000,
             1,
             10_000_000,
-            "The most consumer groups of one partition of the internal topic of offsets; one more has to try again until"
-                    + " there is room. A group with three offsets takes some 0.9 KB of memory.");
+            "The most consumer groups per partition of __consumer_offsets. Clients of a further group retry"
+                    + " until there is room. A group with three offsets takes about 0.9 KB of memory.");
 
     private static final ConfigKey<MigrationPolicy> MIGRATION = ConfigKey.choice(
             "group-migration",
