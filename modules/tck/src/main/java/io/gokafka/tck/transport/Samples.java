@@ -7,16 +7,22 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Header;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
+import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.SyncGroup;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Requests of every kind and answers to them, with every field set, and with every optional one absent. */
@@ -61,7 +67,19 @@ final class Samples {
         samples.addAll(TransactionSamples.all());
         samples.addAll(SecuritySamples.all());
         samples.addAll(MonitoringSamples.all());
+        samples.addAll(generated(samples));
         return samples;
+    }
+
+    /** A sample for each kind of request that has no written sample. Only Kafka's protocol carries the classic group protocol. */
+    private static List<Sample> generated(List<Sample> written) {
+        Set<Class<?>> done = new HashSet<>(Set.of(JoinGroup.class, SyncGroup.class, ClassicHeartbeat.class));
+        written.forEach(sample -> done.add(sample.request().getClass()));
+        RandomRequests random = RandomRequests.withEveryFieldSet(1);
+        return Arrays.stream(Request.class.getPermittedSubclasses())
+                .filter(kind -> !done.contains(kind))
+                .map(kind -> new Sample(random.request(kind), random.answer(kind)))
+                .toList();
     }
 
     static Failure failure(ErrorCode code) {

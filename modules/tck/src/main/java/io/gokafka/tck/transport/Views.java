@@ -1,10 +1,15 @@
 package io.gokafka.tck.transport;
 
-import io.gokafka.api.request.DescribeGroup;
-import io.gokafka.api.request.Fetch;
-import io.gokafka.api.request.Produce;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.storage.LogSlice;
+import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Requests and answers in a form that can be compared: batches, slices and arrays by their bytes. */
 final class Views {
@@ -12,36 +17,29 @@ final class Views {
 
     static Object of(Object value) {
         return switch (value) {
-            case Produce(var topic, var id, var partition, var acks, var batch, var timeout, var transaction) ->
-                List.of(topic, id, partition, acks, batch.buffer(), timeout, transaction);
-            case Fetch.Result(var partitions) ->
-                partitions.stream().map(Views::of).toList();
-            case Fetch.PartitionResult read ->
-                List.of(
-                        read.topic(),
-                        read.partition(),
-                        read.failure(),
-                        read.highWatermark(),
-                        read.logStartOffset(),
-                        read.records().toBuffer(),
-                        read.lastStableOffset(),
-                        read.aborted());
-            case DescribeGroup.Result group ->
-                List.of(
-                        group.name(),
-                        group.state(),
-                        group.epoch(),
-                        group.type(),
-                        group.protocolType(),
-                        group.protocol(),
-                        group.members().stream().map(Views::of).toList());
-            case DescribeGroup.Member(var id, var client, var remote, var epoch, var topics, var assigned, var more) ->
-                List.of(id, client, remote, epoch, topics, assigned, of(more));
-            case DescribeGroup.Details(var instance, var rack, var pattern, var target, var classic) ->
-                List.of(instance, rack, pattern, target, classic.map(Views::of));
-            case DescribeGroup.Classic(var metadata, var assignment) ->
-                List.of(ByteBuffer.wrap(metadata), ByteBuffer.wrap(assignment));
+            case RecordBatch batch -> batch.buffer();
+            case LogSlice slice -> slice.toBuffer();
+            case byte[] bytes -> ByteBuffer.wrap(bytes);
+            case Record record -> components(record);
+            case Optional<?> optional -> optional.map(Views::of);
+            case List<?> list -> list.stream().map(Views::of).toList();
+            case Set<?> set -> set.stream().map(Views::of).collect(Collectors.toSet());
+            case Map<?, ?> map ->
+                map.entrySet().stream()
+                        .collect(Collectors.toMap(each -> of(each.getKey()), each -> of(each.getValue())));
             default -> value;
         };
+    }
+
+    private static List<Object> components(Record record) {
+        List<Object> view = new ArrayList<>(List.of(record.getClass().getName()));
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            try {
+                view.add(of(component.getAccessor().invoke(record)));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("cannot read " + component, e);
+            }
+        }
+        return view;
     }
 }
