@@ -11,7 +11,7 @@ import java.time.Duration;
  * {@link IllegalArgumentException} or {@link io.gokafka.api.request.RequestException}, which say what is wrong with it.
  *
  * @param <T> the kind of request
- * @param <R> the answer to it
+ * @param <R> the answer to the request
  * @param <Q> the request as a message
  * @param <A> the answer as a message
  */
@@ -19,7 +19,7 @@ public interface Mapping<T extends Request<R>, R extends Response, Q extends Mes
     /** The kind of request. */
     Class<T> type();
 
-    /** The rpc that carries it. */
+    /** The rpc that carries the request. */
     MethodDescriptor<Q, A> method();
 
     /** The request as a message. */
@@ -34,7 +34,7 @@ public interface Mapping<T extends Request<R>, R extends Response, Q extends Mes
     /** The answer of a message; it may share memory with the message. */
     R readAnswer(A message);
 
-    /** Whether carrying it out twice is the same as once, so that a lost answer is no more than an unreachable broker. */
+    /** Whether carrying the request out twice is the same as once. If so, a lost answer is UNAVAILABLE; if not, INDETERMINATE. */
     default boolean isRepeatable() {
         return true;
     }

@@ -1,79 +1,59 @@
 package io.gokafka.transport.grpc.codec;
 
+import com.google.protobuf.Message;
+import io.gokafka.api.request.ClassicHeartbeat;
+import io.gokafka.api.request.JoinGroup;
+import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.SyncGroup;
+import io.gokafka.transport.grpc.proto.ClusterGrpc;
+import io.gokafka.transport.grpc.proto.GroupsGrpc;
 import io.gokafka.transport.grpc.proto.ListOffsetsRequest;
 import io.gokafka.transport.grpc.proto.ListOffsetsResponse;
+import io.gokafka.transport.grpc.proto.LogGrpc;
+import io.gokafka.transport.grpc.proto.MonitoringGrpc;
+import io.gokafka.transport.grpc.proto.SecurityGrpc;
+import io.gokafka.transport.grpc.proto.TopicsGrpc;
+import io.gokafka.transport.grpc.proto.TransactionsGrpc;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServiceDescriptor;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.Set;
 
-/** The mappings of all kinds of requests. */
+/**
+ * The mappings of all kinds of requests. Produce and Fetch are written by hand, because they carry the records. Every other request is sent
+ * with the rpc of the same name, and its mapping is derived.
+ */
 public final class Mappings {
-    /** Appending, which also goes through a stream. */
+    /** The mapping of Produce, which the produce stream uses too. */
     public static final ProduceMapping PRODUCE = new ProduceMapping(InstantSource.system());
 
-    /** Finding an offset, which many partitions may be asked for together. */
+    /** The mapping of ListOffsets, which ListManyOffsets uses too. */
     public static final Mapping<ListOffsets, ListOffsets.Result, ListOffsetsRequest, ListOffsetsResponse> LIST_OFFSETS =
-            new ListOffsetsMapping();
+            new DerivedMapping<>(ListOffsets.class, LogGrpc.getListOffsetsMethod());
 
-    /** All of them. */
-    public static final List<Mapping<?, ?, ?, ?>> ALL = List.of(
-            PRODUCE,
-            new AlterGroupConfigMapping(),
-            new AlterTopicConfigMapping(),
-            new CommitOffsetsMapping(),
-            new CreatePartitionsMapping(),
-            new CreateTopicMapping(),
-            new DeleteGroupMapping(),
-            new DeleteOffsetsMapping(),
-            new DeleteRecordsMapping(),
-            new DeleteTopicMapping(),
-            new DescribeBrokerMapping(),
-            new DescribeConfigMapping(),
-            new DescribeGroupMapping(),
-            new DescribeLogsMapping(),
-            new DescribeProducersMapping(),
-            new DescribeReplicasMapping(),
-            new DescribeTransactionMapping(),
-            new ElectLeaderMapping(),
-            new EndOfTermMapping(),
-            new EndTransactionMapping(),
-            new FetchMapping(),
-            new FetchOffsetsMapping(),
-            new FindCoordinatorMapping(),
-            new FindTransactionCoordinatorMapping(),
-            new GroupHeartbeatMapping(),
-            new InitProducerMapping(),
-            new JoinClusterMapping(),
-            new JoinTransactionMapping(),
-            new LeaveGroupMapping(),
-            new ListConfiguredGroupsMapping(),
-            new ListGroupsMapping(),
-            LIST_OFFSETS,
-            new ListReassignmentsMapping(),
-            new ListTransactionsMapping(),
-            new MetadataMapping(),
-            new ReassignPartitionMapping(),
-            new RemoveBrokerMapping(),
-            new ReportLeadersMapping(),
-            new WriteMarkersMapping(),
-            AclMappings.ALTER,
-            AclMappings.DESCRIBE,
-            AclMappings.CHECK,
-            UserMappings.ALTER,
-            UserMappings.DESCRIBE,
-            QuotaMappings.ALTER,
-            QuotaMappings.DESCRIBE,
-            MonitoringMappings.STATUS,
-            MonitoringMappings.USAGE,
-            MonitoringMappings.LOG_LEVELS);
+    /** The classic group protocol is only for Kafka's clients. */
+    private static final Set<Class<?>> WITHOUT_RPC = Set.of(JoinGroup.class, SyncGroup.class, ClassicHeartbeat.class);
 
-    private static final Map<Class<?>, Mapping<?, ?, ?, ?>> BY_TYPE =
-            ALL.stream().collect(Collectors.toMap(Mapping::type, Function.identity()));
+    static final List<ServiceDescriptor> SERVICES = List.of(
+            ClusterGrpc.getServiceDescriptor(),
+            GroupsGrpc.getServiceDescriptor(),
+            LogGrpc.getServiceDescriptor(),
+            MonitoringGrpc.getServiceDescriptor(),
+            SecurityGrpc.getServiceDescriptor(),
+            TopicsGrpc.getServiceDescriptor(),
+            TransactionsGrpc.getServiceDescriptor());
+
+    private static final Map<Class<?>, Mapping<?, ?, ?, ?>> BY_TYPE = byType();
+
+    /** All mappings. The mapping of Produce is the first. */
+    public static final List<Mapping<?, ?, ?, ?>> ALL = List.copyOf(BY_TYPE.values());
 
     private Mappings() {}
 
@@ -85,5 +65,43 @@ public final class Mappings {
             throw new IllegalStateException("no mapping for " + request.getClass());
         }
         return (Mapping<T, R, ?, ?>) mapping;
+    }
+
+    private static Map<Class<?>, Mapping<?, ?, ?, ?>> byType() {
+        Map<Class<?>, Mapping<?, ?, ?, ?>> mappings = new LinkedHashMap<>();
+        Mapping<?, ?, ?, ?> removeMembers = new DerivedMapping<>(LeaveGroup.class, GroupsGrpc.getRemoveMembersMethod());
+        for (Mapping<?, ?, ?, ?> mapping : List.of(PRODUCE, new FetchMapping(), LIST_OFFSETS, removeMembers)) {
+            mappings.put(mapping.type(), mapping);
+        }
+        Map<String, MethodDescriptor<?, ?>> rpcs = rpcsByName();
+        for (Class<?> type : Request.class.getPermittedSubclasses()) {
+            if (!mappings.containsKey(type) && !WITHOUT_RPC.contains(type)) {
+                mappings.put(type, derived(type, rpcs));
+            }
+        }
+        return mappings;
+    }
+
+    private static Map<String, MethodDescriptor<?, ?>> rpcsByName() {
+        Map<String, MethodDescriptor<?, ?>> rpcs = new HashMap<>();
+        for (ServiceDescriptor service : SERVICES) {
+            for (MethodDescriptor<?, ?> rpc : service.getMethods()) {
+                if (rpcs.put(rpc.getBareMethodName(), rpc) != null) {
+                    throw new IllegalStateException(
+                            "two services have an rpc " + rpc.getBareMethodName() + ": rename the new rpc");
+                }
+            }
+        }
+        return rpcs;
+    }
+
+    @SuppressWarnings("unchecked") // the type is a request, and generated rpcs carry messages
+    private static Mapping<?, ?, ?, ?> derived(Class<?> type, Map<String, MethodDescriptor<?, ?>> rpcs) {
+        MethodDescriptor<?, ?> rpc = rpcs.get(type.getSimpleName());
+        if (rpc == null) {
+            throw new IllegalStateException("the request " + type.getSimpleName()
+                    + " has no rpc: add an rpc of this name to a .proto file, and a new service to Mappings.SERVICES");
+        }
+        return new DerivedMapping<>((Class<Request<Response>>) type, (MethodDescriptor<Message, Message>) rpc);
     }
 }

@@ -7,16 +7,21 @@ final class Timeouts {
     /** What the way there and back may take, beside the broker's own time. */
     static final Duration GRACE = Duration.ofSeconds(5);
 
-    private static final Duration DEFAULT = Duration.ofSeconds(30);
+    static final Duration DEFAULT = Duration.ofSeconds(30);
 
     private Timeouts() {}
 
     /** Milliseconds, 0 for the default. */
     static Duration read(long millis) {
+        return read(millis, DEFAULT);
+    }
+
+    /** Milliseconds, 0 for the given default. */
+    static Duration read(long millis, Duration byDefault) {
         if (millis < 0) {
             throw new IllegalArgumentException(
                     "timeout_ms is " + millis + ": allowed are 1 or more, and 0 for the default");
         }
-        return millis == 0 ? DEFAULT : Duration.ofMillis(millis);
+        return millis == 0 ? byDefault : Duration.ofMillis(millis);
     }
 }

@@ -4,16 +4,9 @@ import io.gokafka.api.request.AbortedTransaction;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.TransactionRef;
-import io.gokafka.api.request.TransactionState;
 
-/** Producers, transactions and their states. */
+/** The values of transactions that are converted by hand, because Produce and Fetch use them or because they need checks. */
 public final class TransactionValues {
-    private static final EnumNames<TransactionState, io.gokafka.transport.grpc.proto.TransactionState> STATES =
-            new EnumNames<>(
-                    TransactionState.class,
-                    io.gokafka.transport.grpc.proto.TransactionState.class,
-                    "TRANSACTION_STATE_");
-
     private TransactionValues() {}
 
     static io.gokafka.transport.grpc.proto.ProducerIdentity write(ProducerIdentity producer) {
@@ -23,12 +16,16 @@ public final class TransactionValues {
                 .build();
     }
 
-    static ProducerIdentity read(boolean present, io.gokafka.transport.grpc.proto.ProducerIdentity producer) {
-        if (!present || producer.getId() < 0 || producer.getEpoch() < 0 || producer.getEpoch() > Short.MAX_VALUE) {
-            throw new IllegalArgumentException("a transaction needs its producer, with the id from InitProducer and an"
-                    + " epoch of 0 to 32767, not " + producer.getId() + " and " + producer.getEpoch());
+    static ProducerIdentity read(io.gokafka.transport.grpc.proto.ProducerIdentity producer) {
+        if (producer.getId() < 0 || producer.getEpoch() < 0 || producer.getEpoch() > Short.MAX_VALUE) {
+            throw badProducer(producer.getId(), producer.getEpoch());
         }
         return new ProducerIdentity(producer.getId(), (short) producer.getEpoch());
+    }
+
+    static IllegalArgumentException badProducer(long id, int epoch) {
+        return new IllegalArgumentException("a transaction needs its producer, with the id from InitProducer and an"
+                + " epoch of 0 to 32767, not " + id + " and " + epoch);
     }
 
     static io.gokafka.transport.grpc.proto.TransactionRef write(TransactionRef transaction) {
@@ -78,15 +75,5 @@ public final class TransactionValues {
 
     static AbortedTransaction read(io.gokafka.transport.grpc.proto.AbortedTransaction aborted) {
         return new AbortedTransaction(aborted.getProducerId(), aborted.getFirstOffset());
-    }
-
-    static io.gokafka.transport.grpc.proto.TransactionState write(TransactionState state) {
-        return STATES.write(state);
-    }
-
-    static TransactionState read(io.gokafka.transport.grpc.proto.TransactionState state) {
-        return STATES.read(state)
-                .orElseThrow(() ->
-                        new IllegalArgumentException("a transaction is in a state that is unknown here: " + state));
     }
 }

@@ -7,6 +7,7 @@ import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.JoinCluster;
+import io.gokafka.transport.grpc.proto.ClusterGrpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class FeaturesTest {
                 0,
                 0,
                 List.of(new Feature(Feature.LEVEL, 0, 3, 2), new Feature("group.version", 1, 1, 1)));
-        DescribeBrokerMapping mapping = new DescribeBrokerMapping();
+        var mapping = new DerivedMapping<>(DescribeBroker.class, ClusterGrpc.getDescribeBrokerMethod());
         var message = mapping.writeAnswer(told);
         assertEquals(told, mapping.readAnswer(message));
         var old = message.toBuilder().clearFeatures().build();
@@ -39,7 +40,7 @@ final class FeaturesTest {
     @Test
     void aBrokerThatJoinsSaysWhatItKnows() {
         JoinCluster request = new JoinCluster(ID, new UUID(1, 2), Map.of(), Optional.empty(), 3);
-        JoinClusterMapping mapping = new JoinClusterMapping();
+        var mapping = new DerivedMapping<>(JoinCluster.class, ClusterGrpc.getJoinClusterMethod());
         var message = mapping.write(request);
         assertEquals(request, mapping.read(message));
         var old = message.toBuilder().clearFeatureLevel().build();

@@ -9,6 +9,7 @@ import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.transport.grpc.proto.EntityQuotas;
+import io.gokafka.transport.grpc.proto.SecurityGrpc;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
@@ -24,8 +25,9 @@ class SecurityMappingsTest {
                 Map.of(QuotaType.PRODUCER_BYTE_RATE, 1.0, QuotaType.CONTROLLER_MUTATION_RATE, 2.0),
                 QuotaEntity.ofIp("10.0.0.1"),
                 Map.of(QuotaType.CONNECTION_CREATION_RATE, 3.0)));
-        var message = QuotaMappings.DESCRIBE.writeAnswer(all);
-        assertEquals(all, QuotaMappings.DESCRIBE.readAnswer(message));
+        var mapping = new DerivedMapping<>(DescribeQuotas.class, SecurityGrpc.getDescribeQuotasMethod());
+        var message = mapping.writeAnswer(all);
+        assertEquals(all, mapping.readAnswer(message));
         assertEquals(
                 List.of(Map.of("producer_byte_rate", 1.0)),
                 message.getQuotasList().stream().map(EntityQuotas::getLimitsMap).toList());
@@ -40,8 +42,8 @@ class SecurityMappingsTest {
                 Map.of(stored.mechanism(), stored.iterations()),
                 false,
                 Map.of(stored.mechanism(), Base64.getEncoder().encodeToString(stored.salt())));
-        DescribeUsers.User read = UserMappings.DESCRIBE
-                .readAnswer(UserMappings.DESCRIBE.writeAnswer(new DescribeUsers.Result(List.of(sent))))
+        var mapping = new DerivedMapping<>(DescribeUsers.class, SecurityGrpc.getDescribeUsersMethod());
+        DescribeUsers.User read = mapping.readAnswer(mapping.writeAnswer(new DescribeUsers.Result(List.of(sent))))
                 .users()
                 .getFirst();
         assertEquals(List.of(stored), read.credentialsOf("pencil"));

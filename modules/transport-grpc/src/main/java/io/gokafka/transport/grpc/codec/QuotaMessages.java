@@ -4,12 +4,10 @@ import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
+import io.gokafka.transport.grpc.codec.derive.Enums;
 import io.gokafka.transport.grpc.proto.AlterQuotasRequest;
-import io.gokafka.transport.grpc.proto.AlterQuotasResponse;
-import io.gokafka.transport.grpc.proto.DescribeQuotasRequest;
 import io.gokafka.transport.grpc.proto.DescribeQuotasResponse;
 import io.gokafka.transport.grpc.proto.EntityQuotas;
-import io.gokafka.transport.grpc.proto.SecurityGrpc;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -19,48 +17,38 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Changing and listing quotas. */
-final class QuotaMappings {
+/** The messages of quotas, which cannot be derived: one message holds an entity together with its limits. */
+final class QuotaMessages {
     /** Clients of earlier versions refuse an answer that has another type in its first list. */
     private static final Set<QuotaType> FIRST_TYPES =
             Set.of(QuotaType.PRODUCER_BYTE_RATE, QuotaType.CONSUMER_BYTE_RATE, QuotaType.REQUEST_PERCENTAGE);
 
-    static final Mapping<AlterQuotas, AlterQuotas.Result, AlterQuotasRequest, AlterQuotasResponse> ALTER =
-            new FunctionMapping<>(
-                    AlterQuotas.class,
-                    SecurityGrpc.getAlterQuotasMethod(),
-                    true,
-                    request -> AlterQuotasRequest.newBuilder()
-                            .setSet(write(request.entity(), request.set()))
-                            .addAllRemove(request.remove().stream()
-                                    .map(QuotaType::key)
-                                    .toList())
-                            .setValidateOnly(request.validateOnly())
-                            .build(),
-                    message -> new AlterQuotas(
-                            entity(message.getSet()),
-                            limits(message.getSet()),
-                            message.getRemoveList().stream()
-                                    .map(name -> Values.constant(QuotaType.class, name))
-                                    .toList(),
-                            message.getValidateOnly()),
-                    _ -> AlterQuotasResponse.getDefaultInstance(),
-                    _ -> new AlterQuotas.Result());
+    private QuotaMessages() {}
 
-    static final Mapping<DescribeQuotas, DescribeQuotas.Result, DescribeQuotasRequest, DescribeQuotasResponse>
-            DESCRIBE = new FunctionMapping<>(
-                    DescribeQuotas.class,
-                    SecurityGrpc.getDescribeQuotasMethod(),
-                    true,
-                    _ -> DescribeQuotasRequest.getDefaultInstance(),
-                    _ -> new DescribeQuotas(),
-                    answer -> DescribeQuotasResponse.newBuilder()
-                            .addAllQuotas(write(answer, FIRST_TYPES::contains))
-                            .addAllMoreQuotas(write(answer, type -> !FIRST_TYPES.contains(type)))
-                            .build(),
-                    QuotaMappings::read);
+    static AlterQuotasRequest write(AlterQuotas request) {
+        return AlterQuotasRequest.newBuilder()
+                .setSet(write(request.entity(), request.set()))
+                .addAllRemove(request.remove().stream().map(QuotaType::key).toList())
+                .setValidateOnly(request.validateOnly())
+                .build();
+    }
 
-    private QuotaMappings() {}
+    static AlterQuotas read(AlterQuotasRequest message) {
+        return new AlterQuotas(
+                entity(message.getSet()),
+                limits(message.getSet()),
+                message.getRemoveList().stream()
+                        .map(name -> Enums.constant(QuotaType.class, name))
+                        .toList(),
+                message.getValidateOnly());
+    }
+
+    static DescribeQuotasResponse write(DescribeQuotas.Result answer) {
+        return DescribeQuotasResponse.newBuilder()
+                .addAllQuotas(write(answer, FIRST_TYPES::contains))
+                .addAllMoreQuotas(write(answer, type -> !FIRST_TYPES.contains(type)))
+                .build();
+    }
 
     private static List<EntityQuotas> write(DescribeQuotas.Result answer, Predicate<QuotaType> isWanted) {
         List<EntityQuotas> messages = new ArrayList<>();
@@ -74,7 +62,7 @@ final class QuotaMappings {
         return messages;
     }
 
-    private static DescribeQuotas.Result read(DescribeQuotasResponse message) {
+    static DescribeQuotas.Result read(DescribeQuotasResponse message) {
         Map<QuotaEntity, Map<QuotaType, Double>> all = new HashMap<>();
         Stream.concat(message.getQuotasList().stream(), message.getMoreQuotasList().stream())
                 .forEach(each -> all.computeIfAbsent(entity(each), _ -> new EnumMap<>(QuotaType.class))
@@ -101,7 +89,7 @@ final class QuotaMappings {
 
     private static Map<QuotaType, Double> limits(EntityQuotas message) {
         Map<QuotaType, Double> limits = new EnumMap<>(QuotaType.class);
-        message.getLimitsMap().forEach((name, limit) -> limits.put(Values.constant(QuotaType.class, name), limit));
+        message.getLimitsMap().forEach((name, limit) -> limits.put(Enums.constant(QuotaType.class, name), limit));
         return Map.copyOf(limits);
     }
 }

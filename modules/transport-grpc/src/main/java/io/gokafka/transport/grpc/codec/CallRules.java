@@ -1,0 +1,70 @@
+package io.gokafka.transport.grpc.codec;
+
+import io.gokafka.api.request.AlterLogLevels;
+import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.CheckAccess;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.DeleteOffsets;
+import io.gokafka.api.request.DeleteRecords;
+import io.gokafka.api.request.DescribeReplicas;
+import io.gokafka.api.request.ElectLeader;
+import io.gokafka.api.request.EndOfTerm;
+import io.gokafka.api.request.EndTransaction;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.JoinCluster;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RemoveBroker;
+import io.gokafka.api.request.ReportLeaders;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.WriteMarkers;
+import java.time.Duration;
+import java.util.Set;
+
+/** How a client calls the requests that have a derived mapping. The defaults are safe for a new request. */
+final class CallRules {
+    private static final Set<Class<?>> REPEATABLE = Set.of(
+            AlterLogLevels.class,
+            AlterQuotas.class,
+            CheckAccess.class,
+            CommitOffsets.class,
+            DeleteOffsets.class,
+            ElectLeader.class,
+            EndOfTerm.class,
+            EndTransaction.class,
+            FetchOffsets.class,
+            GroupHeartbeat.class,
+            InitProducer.class,
+            JoinCluster.class,
+            JoinTransaction.class,
+            Metadata.class,
+            ReportLeaders.class,
+            WriteMarkers.class);
+
+    private CallRules() {}
+
+    /** See {@link Mapping#isRepeatable}. A request whose name begins with Describe, List or Find only reads. */
+    static boolean isRepeatable(Class<?> type) {
+        String name = type.getSimpleName();
+        return name.startsWith("Describe")
+                || name.startsWith("List")
+                || name.startsWith("Find")
+                || REPEATABLE.contains(type);
+    }
+
+    /** See {@link Mapping#patience}. */
+    static Duration patience(Request<?> request, Duration usual) {
+        if (request instanceof DeleteRecords delete) {
+            return delete.timeout().plus(Timeouts.GRACE);
+        }
+        if (request instanceof DescribeReplicas describe) {
+            return usual.plus(describe.maxWait());
+        }
+        if (request instanceof RemoveBroker remove && !remove.cancel()) {
+            return usual.multipliedBy(60); // the broker's replicas are copied to other brokers first
+        }
+        return usual;
+    }
+}
