@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 
 /**
  * Compacts a partition: its leader proposes what is to be compacted, and every replica does so to its own log once that is committed.
- * See {@code docs/compaction.md}.
+ * See {@code docs/internals.md}.
  *
  * <p>Threading: safe for use by several threads.
  */

@@ -74,7 +74,7 @@ import io.gokafka.broker.security.audit.ChangeKind;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The rights that each request needs, as in Apache Kafka; {@code docs/security.md} has them as a table. The switch has no default, so a new
+ * The rights that each request needs, as in Apache Kafka; {@code docs/security-reference.md} has them as a table. The switch has no default, so a new
  * kind of request does not compile until it stands here.
  */
 record RequestRules(TopicRules topics, Resets resets) {
