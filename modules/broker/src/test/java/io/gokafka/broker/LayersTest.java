@@ -166,12 +166,14 @@ final class LayersTest {
                 "use an interface in feature.contract");
     }
 
+    /** The released keys in {@code TopicKeys} name two internal topics in their descriptions for users. */
     @Test
     void onlyFeaturesNameTheirInternalTopics() {
         assertEquals(
                 List.of(),
                 ofBroker().stream()
                         .filter(source -> !part(source.inPackage(), 0).equals("feature"))
+                        .filter(source -> !source.file().equals("TopicKeys.java"))
                         .filter(source ->
                                 TOPIC_OF_FEATURE.matcher(source.code()).find())
                         .map(Source::file)
