@@ -7,6 +7,7 @@ import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.security.access.FeatureRules;
 import java.util.List;
 
 /**
@@ -20,6 +21,9 @@ public interface BrokerFeature {
     default List<ConfigKey<?>> settings() {
         return List.of();
     }
+
+    /** Adds the rights that each of the feature's requests needs. A broker with security or an audit log refuses a request without a rule. */
+    default void addRules(FeatureRules rules) {}
 
     /**
      * Makes the feature for one broker, before the broker listens or joins a cluster. Opens nothing and starts no thread.

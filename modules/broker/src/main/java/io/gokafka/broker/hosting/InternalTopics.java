@@ -1,6 +1,5 @@
 package io.gokafka.broker.hosting;
 
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,8 +28,7 @@ public final class InternalTopics {
     public InternalTopic require(String name) {
         InternalTopic topic = byName.get(name);
         if (topic == null) {
-            throw new RequestException(
-                    ErrorCode.UNSUPPORTED, "this broker runs without the feature that has the topic '" + name + "'");
+            throw MissingFeature.ofTopic(name);
         }
         return topic;
     }

@@ -50,7 +50,7 @@ public final class BrokerStartup {
     private final LoadedPlugins plugins;
     private final BrokerConfig config;
     private final String version;
-    private final FeatureList features;
+    private final List<BrokerFeature> features;
     private final Closer parts = new Closer();
     private final RequestRouter router = new RequestRouter();
     private final TopicIndex topics = new TopicIndex();
@@ -60,7 +60,7 @@ public final class BrokerStartup {
         this.plugins = plugins;
         this.config = BrokerConfig.from(plugins.settings());
         this.version = version;
-        this.features = FeatureList.create(features, plugins.settings(), topics);
+        this.features = features;
     }
 
     /**
@@ -93,7 +93,9 @@ public final class BrokerStartup {
         StatusView status = new StatusView(self);
         BrokerSecurity security =
                 parts.add("security", new BrokerSecurity(plugins.settings(), router::isOpen, InstantSource.system()));
-        listen(status, security);
+        features.forEach(feature -> feature.addRules(security.featureRules()));
+        FeatureList instances = FeatureList.create(features, plugins.settings(), topics);
+        listen(status, security, instances);
         ClientTransport connections = parts.add("connections", plugins.connect(security.toPeers()));
         Identity identity = identity(directory, connections, security.toPeers());
         Storage storage = parts.add(
@@ -101,20 +103,20 @@ public final class BrokerStartup {
                 new StorageRepair(directory, identity, Clock.systemUTC())
                         .open(folder -> plugins.storage()
                                 .open(new StorageContext(folder, plugins.settings(), Clock.systemUTC()))));
-        Consensus consensus = parts.add("consensus", features.watch(startConsensus(identity, security.ports())));
+        Consensus consensus = parts.add("consensus", instances.watch(startConsensus(identity, security.ports())));
         BrokerInfo info = new BrokerInfo(self, 0, endpoints, true);
         RunningBroker running = new RunningBroker(info, config.dataDirectory(), parts);
         BrokerCore core =
                 new BrokerCore(config, plugins, identity, storage, consensus, connections, router, topics, security);
         parts.add("core", core);
         directory.store(identity); // of a new cluster only now: a start that has failed by here founds none
-        core.start(directory, endpoints, status, features, running, version);
+        core.start(directory, endpoints, status, instances, running, version);
         LOG.log(Level.INFO, "broker {0} of cluster {1} runs: {2}", self, identity.clusterId(), endpoints);
         return running;
     }
 
-    private void listen(StatusView status, BrokerSecurity security) {
-        Requests guarded = features.watch(security.guard(router, topics));
+    private void listen(StatusView status, BrokerSecurity security, FeatureList instances) {
+        Requests guarded = instances.watch(security.guard(router, topics));
         OpenPorts open = security.openPorts();
         StatusHandler routes = new StatusHandler(status, security.ports(), KnownHosts.of(plugins.settings()));
         HttpServer http =
@@ -125,7 +127,7 @@ public final class BrokerStartup {
                     plugins.settings(),
                     config.limits().maxRequestBytes(),
                     topics,
-                    features.watch(provider.name(), security.ports()));
+                    instances.watch(provider.name(), security.ports()));
             Transport transport = parts.add("transport " + provider.name(), provider.start(context));
             endpoints.put(provider.name(), transport.advertisedAddress());
             transport.namedListeners().forEach((name, address) -> endpoints.put(provider.name() + "." + name, address));

@@ -16,6 +16,7 @@ import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.config.LogKeys;
 import io.gokafka.broker.config.RetentionKeys;
+import io.gokafka.broker.hosting.MissingFeature;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.topic.TopicConfig;
@@ -60,7 +61,7 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
     public CompletableFuture<DescribeConfig.Result> handle(DescribeConfig request, RequestContext context) {
         List<Entry> entries = switch (request.resource()) {
             case Resource.Topic(String name) -> topic(name);
-            case Resource.Group _ -> throw RequestRouter.missingFeature("DescribeConfig for a group");
+            case Resource.Group _ -> throw MissingFeature.ofRequest("DescribeConfig for a group");
             case Resource.Broker(BrokerId id) -> broker(id);
         };
         return CompletableFuture.completedFuture(new DescribeConfig.Result(entries));

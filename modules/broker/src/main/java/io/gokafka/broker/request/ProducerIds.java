@@ -2,6 +2,7 @@ package io.gokafka.broker.request;
 
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.broker.hosting.MissingFeature;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
 import java.util.concurrent.locks.ReentrantLock;
@@ -30,7 +31,7 @@ public final class ProducerIds implements BlockingHandler<InitProducer, InitProd
     @Override
     public InitProducer.Result answer(InitProducer request, RequestContext context) throws InterruptedException {
         if (request.transactional().isPresent()) {
-            throw RequestRouter.missingFeature("InitProducer with a transactional id");
+            throw MissingFeature.ofRequest("InitProducer with a transactional id");
         }
         if (leader.isBroker(context)) {
             return takeBlock(context);

@@ -8,6 +8,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.broker.hosting.MissingFeature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +30,6 @@ public final class RequestRouter implements Requests {
     private volatile Supplier<List<Feature>> features = List::of;
     private boolean closed;
     private volatile String refusal = "the broker is starting up; try again in a moment";
-
-    /** The error for a request of a feature that this broker runs without. */
-    public static RequestException missingFeature(String request) {
-        return new RequestException(
-                ErrorCode.UNSUPPORTED,
-                "this broker does not serve " + request + ": it runs without the feature that has this request");
-    }
 
     /** Adds a handler, before {@link #open}. Throws {@link IllegalStateException} when the kind has a handler already. */
     public <Q extends Request<R>, R extends Response> void add(Class<Q> kind, Handler<Q, R> handler) {
@@ -139,7 +133,7 @@ public final class RequestRouter implements Requests {
     private <R extends Response> Handler<Request<R>, R> handlerOf(Request<R> request) {
         Handler<?, ?> handler = handlers.get(request.getClass());
         if (handler == null) {
-            throw missingFeature(request.getClass().getSimpleName());
+            throw MissingFeature.ofRequest(request.getClass().getSimpleName());
         }
         return (Handler<Request<R>, R>) handler;
     }

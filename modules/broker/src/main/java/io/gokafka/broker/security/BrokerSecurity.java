@@ -16,6 +16,7 @@ import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.security.access.Authorizer;
+import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.security.access.GuardedRequests;
 import io.gokafka.broker.security.audit.Audit;
 import io.gokafka.broker.security.audit.AuditFile;
@@ -55,6 +56,7 @@ public final class BrokerSecurity implements AutoCloseable {
     private final Authorizer authorizer;
     private final ClientQuotas quotas;
     private final Security ports;
+    private final FeatureRules featureRules = new FeatureRules();
     private final OpenPorts openPorts = new OpenPorts();
     private final List<Worker> workers = new ArrayList<>();
     private volatile Supplier<ClusterImage> image = () -> ClusterImage.EMPTY;
@@ -133,12 +135,17 @@ public final class BrokerSecurity implements AutoCloseable {
     public Requests guard(Requests broker, TopicDirectory topics) {
         return ports.mode() == SecurityMode.OFF && !audit.isOn()
                 ? broker
-                : new GuardedRequests(broker, authorizer, topics, autoCreate, this::isPeer);
+                : new GuardedRequests(broker, authorizer, featureRules, topics, autoCreate, this::isPeer);
     }
 
     /** The TLS that this broker connects to the others with; empty when it connects in plain. */
     public Optional<Tls> toPeers() {
         return ports.tls().filter(_ -> ports.mode().connectsByTls());
+    }
+
+    /** Takes the rights that the requests of features need. */
+    public FeatureRules featureRules() {
+        return featureRules;
     }
 
     /** The users that have passwords. */

@@ -32,6 +32,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.config.ConfigLoader;
+import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.coordinator.CoordinatorErrors;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.fake.TestBatches;
@@ -96,9 +97,10 @@ final class FeaturesTest {
         assertEquals(Set.of(), unhandled, "add a handler in RequestHandlers or in a feature");
     }
 
+    /** With an audit log, each request passes the rule that its feature has brought. */
     @Test
     void aBrokerWithoutTransactionsServesRecordsAndGroups() {
-        start(without(TransactionFeature.class));
+        start(without(TransactionFeature.class), Map.of(SecurityKeys.AUDIT_LOG.name(), "audit.log"));
         assertServesRecords();
         commitOffset(1);
         assertEquals(1, committedOffset());

@@ -16,6 +16,7 @@ import io.gokafka.broker.feature.contract.TransactionOutcomes;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
@@ -35,6 +36,11 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
     @Override
     public List<ConfigKey<?>> settings() {
         return GroupSettings.KEYS;
+    }
+
+    @Override
+    public void addRules(FeatureRules rules) {
+        GroupRules.addTo(rules);
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.api.transport.TopicDirectory;
@@ -25,6 +27,7 @@ import io.gokafka.broker.feature.management.survey.Surveyor;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.security.access.FeatureRules;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -35,6 +38,19 @@ import java.util.List;
  */
 public final class ManagementFeature implements BrokerFeature {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(4);
+
+    @Override
+    public void addRules(FeatureRules rules) {
+        rules.add(
+                DescribeStatus.class,
+                (r, who) -> who.needs(Right.cluster(Operation.DESCRIBE)).ask(r));
+        rules.add(DescribeUsage.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(
+                AlterLogLevels.class,
+                (r, who) -> r.levels().isEmpty()
+                        ? who.needs(Right.cluster(Operation.DESCRIBE_CONFIGS)).ask(r)
+                        : who.change(Right.cluster(Operation.ALTER_CONFIGS), r));
+    }
 
     @Override
     public Instance create(Settings settings, TopicDirectory topics) {

@@ -14,6 +14,7 @@ import io.gokafka.broker.feature.contract.TransactionOutcomes;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
@@ -31,6 +32,11 @@ public record TransactionFeature(CoordinatorClock clock) implements BrokerFeatur
     @Override
     public List<ConfigKey<?>> settings() {
         return TransactionSettings.KEYS;
+    }
+
+    @Override
+    public void addRules(FeatureRules rules) {
+        TransactionRules.addTo(rules);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.gokafka.api.security.SecurityMode;
 import io.gokafka.broker.security.audit.ChangeKind;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,13 +25,20 @@ import java.util.stream.Stream;
  * @param kind the kind of request, for the audit log
  * @param broker gets what is allowed
  */
-record Asker(RequestContext client, String kind, Authorizer authorizer, Requests broker) {
-    boolean has(Right right) {
+public record Asker(RequestContext client, String kind, Authorizer authorizer, Requests broker) {
+    /** Whether the client has a right. A lack is not logged. */
+    public boolean has(Right right) {
         return authorizer.has(client, right);
     }
 
-    boolean sees(String topic) {
+    /** Whether the client may describe a topic. */
+    public boolean sees(String topic) {
         return has(Right.topic(Operation.DESCRIBE, topic));
+    }
+
+    /** The partitions whose topics the client may describe. */
+    public List<TopicPartition> visible(Collection<TopicPartition> partitions) {
+        return partitions.stream().filter(each -> sees(each.topic())).toList();
     }
 
     /** For a part of a request that can fail alone. */
@@ -39,7 +47,7 @@ record Asker(RequestContext client, String kind, Authorizer authorizer, Requests
     }
 
     /** The refusals of those partitions on whose topics the client lacks a right. */
-    Map<TopicPartition, Failure> check(Operation operation, Collection<TopicPartition> partitions) {
+    public Map<TopicPartition, Failure> check(Operation operation, Collection<TopicPartition> partitions) {
         Map<TopicPartition, Failure> refused = new HashMap<>();
         Map<String, Optional<Failure>> byTopic = new HashMap<>();
         partitions.forEach(each -> byTopic.computeIfAbsent(each.topic(), topic -> check(Right.topic(operation, topic)))
@@ -47,7 +55,8 @@ record Asker(RequestContext client, String kind, Authorizer authorizer, Requests
         return refused;
     }
 
-    Asker needs(Right right) {
+    /** Needs a right. */
+    public Asker needs(Right right) {
         Optional<Failure> refusal = check(right);
         if (refusal.isPresent()) {
             throw refusal.get().toException();
@@ -56,12 +65,12 @@ record Asker(RequestContext client, String kind, Authorizer authorizer, Requests
     }
 
     /** Needs a right for a change, writes the change down, and passes it on. */
-    <R extends Response> CompletableFuture<R> change(Right right, Request<R> request) {
+    public <R extends Response> CompletableFuture<R> change(Right right, Request<R> request) {
         return changes(right, Changes.of(request)).ask(request);
     }
 
     /** Needs a right for a change, and writes each part down. A refusal takes only the first part. */
-    Asker changes(Right right, Stream<String> parts) {
+    public Asker changes(Right right, Stream<String> parts) {
         if (!has(right)) {
             throw authorizer
                     .refuse(client, right, kind, parts.findFirst().orElse(""))
@@ -71,9 +80,19 @@ record Asker(RequestContext client, String kind, Authorizer authorizer, Requests
     }
 
     /** Writes a change down for which the right was checked. */
-    Asker record(Right right, Stream<String> parts, ChangeKind changeKind) {
+    public Asker record(Right right, Stream<String> parts, ChangeKind changeKind) {
         authorizer.record(client, right, kind, parts, changeKind);
         return this;
+    }
+
+    /** Whether there is an audit log. */
+    public boolean isAudited() {
+        return authorizer.audits();
+    }
+
+    /** Writes a consumer's progress down for which the right was checked. */
+    public void recordProgress(Right right, Stream<String> parts) {
+        authorizer.recordProgress(client, right, kind, parts);
     }
 
     /** What a client without a login left among the users and rules would stay when security becomes required. */
@@ -87,7 +106,7 @@ record Asker(RequestContext client, String kind, Authorizer authorizer, Requests
     }
 
     /** No rule allows this. */
-    Asker mustBeBroker() {
+    public Asker mustBeBroker() {
         if (!client.session().isBroker() && !authorizer.isUnchecked(client)) {
             throw refusal(
                     Right.cluster(Operation.CLUSTER_ACTION),
@@ -103,11 +122,12 @@ record Asker(RequestContext client, String kind, Authorizer authorizer, Requests
     }
 
     /** The first right if the client has it, else the second. */
-    Right either(Right first, Right second) {
+    public Right either(Right first, Right second) {
         return has(first) ? first : second;
     }
 
-    <R extends Response> CompletableFuture<R> ask(Request<R> request) {
+    /** Passes a request on to its handler, without a further check. */
+    public <R extends Response> CompletableFuture<R> ask(Request<R> request) {
         return broker.submit(request, client);
     }
 }

@@ -72,14 +72,14 @@ import java.util.stream.Stream;
  * What a request is to change, in words for the audit log. The switch has no default, so a new kind of request does not compile until it
  * stands here. Pure.
  */
-final class Changes {
+public final class Changes {
     /** No name or value of more characters can be stored. */
     private static final int LONGEST_TEXT = 65_535;
 
     private Changes() {}
 
     /** One text for each line of the audit log; none when the request is no change. The texts are made as they are taken. */
-    static Stream<String> of(Request<?> request) {
+    public static Stream<String> of(Request<?> request) {
         return switch (request) {
             case CreateTopic r ->
                 Stream.concat(

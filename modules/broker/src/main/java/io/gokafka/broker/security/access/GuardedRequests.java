@@ -31,12 +31,13 @@ public final class GuardedRequests implements Requests {
     public GuardedRequests(
             Requests broker,
             Authorizer authorizer,
+            FeatureRules features,
             TopicDirectory topics,
             boolean autoCreate,
             Predicate<RequestContext> isPeer) {
         this.broker = broker;
         this.authorizer = authorizer;
-        this.rules = new RequestRules(new TopicRules(topics, autoCreate), new Resets());
+        this.rules = new RequestRules(new TopicRules(topics, autoCreate), features);
         this.isPeer = isPeer;
     }
 

@@ -16,6 +16,7 @@ import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.LineFormat;
+import io.gokafka.broker.fake.BuiltInRules;
 import io.gokafka.broker.http.HttpLogin;
 import io.gokafka.broker.security.audit.Audit;
 import io.gokafka.broker.security.audit.AuditFile;
@@ -67,6 +68,7 @@ class AuditedChangesTest {
         guarded = new GuardedRequests(
                 broker,
                 new Authorizer(SecurityMode.REQUIRED, Set.of(), List::of, audit),
+                BuiltInRules.create(),
                 TopicDirectory.EMPTY,
                 false,
                 _ -> false);

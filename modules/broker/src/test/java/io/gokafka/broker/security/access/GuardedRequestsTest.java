@@ -32,6 +32,7 @@ import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.fake.BuiltInRules;
 import io.gokafka.tck.transport.TransportContract;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,6 +77,20 @@ class GuardedRequestsTest {
         assertEquals(
                 Set.of(new RequestContext("__broker (a client)", ANN.remote()).with(ANN.session())),
                 Set.copyOf(contexts));
+    }
+
+    /** The test above sees to it that the samples have every kind of request. */
+    @Test
+    void everyRequestHasARule() {
+        Requests guarded = guarded(SecurityMode.REQUIRED);
+        List<String> withoutRule = Stream.concat(TransportContract.sampleRequests().stream(), classic())
+                .filter(request -> {
+                    CompletableFuture<?> answer = guarded.submit(request, ANN);
+                    return answer.isCompletedExceptionally() && refusal(answer).code() == ErrorCode.UNSUPPORTED;
+                })
+                .map(request -> request.getClass().getSimpleName())
+                .toList();
+        assertEquals(List.of(), withoutRule, "add a rule in RequestRules or in a feature");
     }
 
     private static Stream<Request<?>> classic() {
@@ -166,6 +181,7 @@ class GuardedRequestsTest {
         return new GuardedRequests(
                 broker,
                 AuthorizerTest.authorizer(mode, rules),
+                BuiltInRules.create(),
                 topics,
                 true,
                 context -> context.proof().equals(PROOF));

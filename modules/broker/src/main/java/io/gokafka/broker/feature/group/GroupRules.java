@@ -1,41 +1,84 @@
-package io.gokafka.broker.security.access;
+package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.JoinGroup;
+import io.gokafka.api.request.LeaveGroup;
+import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.SyncGroup;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.security.access.Asker;
+import io.gokafka.broker.security.access.Changes;
+import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.security.audit.ChangeKind;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** The rules for the topics in requests and answers of groups. {@link RequestRules} has checked the right on the group. */
+/** The rights that the requests of groups need: first on the group, then on the topics in the request and in the answer. */
 final class GroupRules {
     private GroupRules() {}
 
+    static void addTo(FeatureRules rules) {
+        Resets resets = new Resets();
+        rules.add(FindCoordinator.class, (r, who) -> describes(who, r.group()).ask(r));
+        rules.add(JoinGroup.class, (r, who) -> reads(who, r.group()).ask(r));
+        rules.add(SyncGroup.class, (r, who) -> reads(who, r.group()).ask(r));
+        rules.add(ClassicHeartbeat.class, (r, who) -> reads(who, r.group()).ask(r));
+        rules.add(
+                LeaveGroup.class,
+                (r, who) -> reads(who, r.group())
+                        .record(Right.group(Operation.READ, r.group()), Changes.of(r), ChangeKind.GROUP)
+                        .ask(r));
+        rules.add(GroupHeartbeat.class, (r, who) -> heartbeat(r, reads(who, r.group())));
+        rules.add(CommitOffsets.class, (r, who) -> commit(r, reads(who, r.group()), resets));
+        rules.add(FetchOffsets.class, (r, who) -> offsets(r, describes(who, r.group())));
+        rules.add(DescribeGroup.class, (r, who) -> describe(r, describes(who, r.group())));
+        rules.add(
+                DeleteOffsets.class,
+                (r, who) -> deleteOffsets(r, who.changes(Right.group(Operation.DELETE, r.group()), Changes.of(r))));
+        rules.add(DeleteGroup.class, (r, who) -> who.change(Right.group(Operation.DELETE, r.group()), r));
+        rules.add(AlterGroupConfig.class, (r, who) -> who.change(Right.group(Operation.ALTER_CONFIGS, r.group()), r));
+        rules.add(ListGroups.class, GroupRules::list);
+        rules.add(
+                ListConfiguredGroups.class,
+                (r, who) -> who.needs(Right.cluster(Operation.DESCRIBE_CONFIGS)).ask(r));
+    }
+
+    private static Asker reads(Asker who, String group) {
+        return who.needs(Right.group(Operation.READ, group));
+    }
+
+    private static Asker describes(Asker who, String group) {
+        return who.needs(Right.group(Operation.DESCRIBE, group));
+    }
+
     /** A pattern may match topics that the member may not see. They are kept from it. */
-    static CompletableFuture<GroupHeartbeat.Result> heartbeat(GroupHeartbeat request, Asker who) {
+    private static CompletableFuture<GroupHeartbeat.Result> heartbeat(GroupHeartbeat request, Asker who) {
         request.topics()
                 .ifPresent(topics -> topics.forEach(topic -> who.needs(Right.topic(Operation.DESCRIBE, topic))));
         return who.ask(request)
                 .thenApply(result -> new GroupHeartbeat.Result(
                         result.memberEpoch(),
                         result.heartbeatInterval(),
-                        result.assignment().map(partitions -> visible(partitions, who))));
+                        result.assignment().map(who::visible)));
     }
 
-    static CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request, Asker who, Resets resets) {
+    private static CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request, Asker who, Resets resets) {
         request.transaction()
                 .ifPresent(in -> who.needs(
                         Right.transaction(Operation.WRITE, in.transaction().transactionalId())));
@@ -56,7 +99,7 @@ final class GroupRules {
     }
 
     private static CompletableFuture<CommitOffsets.Result> store(CommitOffsets request, Asker who, Resets resets) {
-        if (who.authorizer().audits()) {
+        if (who.isAudited()) {
             audit(request, who, resets);
         }
         return who.ask(request);
@@ -70,11 +113,11 @@ final class GroupRules {
         } else if (resets.isReset(who.client(), request)) {
             who.record(right, Changes.of(request), ChangeKind.GROUP);
         } else {
-            who.authorizer().recordProgress(who.client(), right, who.kind(), Changes.of(request));
+            who.recordProgress(right, Changes.of(request));
         }
     }
 
-    static CompletableFuture<DeleteOffsets.Result> deleteOffsets(DeleteOffsets request, Asker who) {
+    private static CompletableFuture<DeleteOffsets.Result> deleteOffsets(DeleteOffsets request, Asker who) {
         Map<TopicPartition, Failure> refused = who.check(Operation.READ, request.partitions());
         Set<TopicPartition> allowed = new HashSet<>(request.partitions());
         allowed.removeAll(refused.keySet());
@@ -83,7 +126,7 @@ final class GroupRules {
     }
 
     /** A named partition is refused, not left out: a consumer would take that for "no offset", and begin anew. */
-    static CompletableFuture<FetchOffsets.Result> offsets(FetchOffsets request, Asker who) {
+    private static CompletableFuture<FetchOffsets.Result> offsets(FetchOffsets request, Asker who) {
         if (request.partitions().isPresent()) {
             request.partitions().get().forEach(each -> who.needs(Right.topic(Operation.DESCRIBE, each.topic())));
             return who.ask(request);
@@ -91,12 +134,12 @@ final class GroupRules {
         return who.ask(request).thenApply(result -> {
             Map<TopicPartition, CommittedOffset> offsets = new HashMap<>(result.offsets());
             offsets.keySet().removeIf(each -> !who.sees(each.topic()));
-            return new FetchOffsets.Result(offsets, new HashSet<>(visible(result.unstable(), who)));
+            return new FetchOffsets.Result(offsets, new HashSet<>(who.visible(result.unstable())));
         });
     }
 
     /** What classic members have sent each other is opaque and stays, as in Kafka. */
-    static CompletableFuture<DescribeGroup.Result> describe(DescribeGroup request, Asker who) {
+    private static CompletableFuture<DescribeGroup.Result> describe(DescribeGroup request, Asker who) {
         return who.ask(request)
                 .thenApply(group -> new DescribeGroup.Result(
                         group.name(),
@@ -118,25 +161,21 @@ final class GroupRules {
                 member.remote(),
                 member.epoch(),
                 member.topics().stream().filter(who::sees).toList(),
-                visible(member.assigned(), who),
+                who.visible(member.assigned()),
                 new DescribeGroup.Details(
                         more.instanceId(),
                         more.rack(),
                         more.topicPattern(),
-                        visible(more.target(), who),
+                        who.visible(more.target()),
                         more.classic()));
     }
 
-    static CompletableFuture<ListGroups.Result> list(ListGroups request, Asker who) {
+    private static CompletableFuture<ListGroups.Result> list(ListGroups request, Asker who) {
         boolean seesAll = who.has(Right.cluster(Operation.DESCRIBE));
         return who.ask(request)
                 .thenApply(result -> new ListGroups.Result(result.groups().stream()
                         .filter(group -> seesAll || who.has(Right.group(Operation.DESCRIBE, group.name())))
                         .toList()));
-    }
-
-    static List<TopicPartition> visible(Collection<TopicPartition> partitions, Asker who) {
-        return partitions.stream().filter(each -> who.sees(each.topic())).toList();
     }
 
     private static Map<TopicPartition, Failure> both(

@@ -1,4 +1,4 @@
-package io.gokafka.broker.security.access;
+package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
