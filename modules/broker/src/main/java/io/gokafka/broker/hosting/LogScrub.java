@@ -20,23 +20,23 @@ import io.gokafka.broker.partition.Replica;
 final class LogScrub {
     private static final int PIECE = 256 << 10;
 
-    /** Slows it down. */
-    interface Pace {
+    /** Limits how fast the log is read. */
+    interface Throttle {
         /** Is told of bytes that were read, and waits as long as they should have taken. */
         void read(int bytes) throws InterruptedException;
     }
 
     private final Replica replica;
     private final PartitionLog log;
-    private final Pace pace;
+    private final Throttle throttle;
     private long index;
     private long offset;
     private long bytes;
 
-    LogScrub(Replica replica, Pace pace) {
+    LogScrub(Replica replica, Throttle throttle) {
         this.replica = replica;
         this.log = replica.log();
-        this.pace = pace;
+        this.throttle = throttle;
         begin();
     }
 
@@ -58,7 +58,7 @@ final class LogScrub {
         while (index <= replica.commitIndex()) {
             int read = piece();
             bytes += read;
-            pace.read(read);
+            throttle.read(read);
         }
         return bytes;
     }

@@ -105,7 +105,7 @@ public final class Scrub {
 
     private void scrub(Replica replica) throws InterruptedException {
         try {
-            long read = new LogScrub(replica, this::pace).run();
+            long read = new LogScrub(replica, this::throttle).run();
             bytes += read;
             logs++;
             LOG.log(Level.DEBUG, "{0} was read and is whole: {1} bytes", replica.id(), Long.toString(read));
@@ -131,7 +131,7 @@ public final class Scrub {
         }
     }
 
-    private void pace(int read) throws InterruptedException {
+    private void throttle(int read) throws InterruptedException {
         pause.of((long) (read * (double) NANOS / bytesPerSecond));
     }
 

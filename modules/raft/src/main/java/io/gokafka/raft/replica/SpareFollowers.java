@@ -13,7 +13,7 @@ import java.util.List;
  * <p>A follower that stalls is overtaken at the next tick, and changes places with the spare one. Small batches are never held: their
  * producers wait for each answer, and gain by the faster of two followers.
  *
- * <p>While no producer waits for a commit, the followers that are not spare get full batches at a {@link Pace}.
+ * <p>While no producer waits for a commit, the followers that are not spare get full batches once in each of the {@link SendPeriods}.
  *
  * <p>For the group's thread.
  */
@@ -26,7 +26,7 @@ final class SpareFollowers {
     private final GroupContext context;
     private final Replicator replicator;
     private final Collection<Progress> followers;
-    private final Pace pace;
+    private final SendPeriods periods;
     private boolean isBulk;
     private boolean isPaced;
 
@@ -35,7 +35,7 @@ final class SpareFollowers {
         this.context = context;
         this.replicator = replicator;
         this.followers = followers;
-        this.pace = new Pace(context);
+        this.periods = new SendPeriods(context);
     }
 
     /** Notes what the leader has appended last. */
@@ -53,7 +53,7 @@ final class SpareFollowers {
             return false;
         }
         if (!isSpare(follower)) {
-            return isPaced && mayGather(follower) && pace.holds(follower);
+            return isPaced && mayGather(follower) && periods.holds(follower);
         }
         boolean holds = mayGather(follower);
         if (holds) {

@@ -5,7 +5,7 @@ import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.CoordinatorClock;
-import io.gokafka.broker.feature.group.Permissions.Permission;
+import io.gokafka.broker.feature.group.CommitsInFlight.Commit;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
@@ -33,7 +33,7 @@ final class TransactionalCommits {
     private final OffsetDecisions offsets;
     private final Transactions transactions;
     private final CoordinatorClock clock;
-    private final Permissions permissions = new Permissions();
+    private final CommitsInFlight inFlight = new CommitsInFlight();
 
     TransactionalCommits(Decider decider, OffsetDecisions offsets, Transactions transactions, CoordinatorClock clock) {
         this.decider = decider;
@@ -62,13 +62,13 @@ final class TransactionalCommits {
                     ErrorCode.CONCURRENT_TRANSACTIONS,
                     "transactions of " + in.transaction().transactionalId() + " are being ended: try again"));
         }
-        Permission permission = permissions.ask(in.producer().id(), request.group());
+        Commit commit = inFlight.begin(in.producer().id(), request.group());
         return ask(in).thenCompose(transaction -> decider.decide(
                         request.group(),
-                        group -> permission.isVoid(transaction)
+                        group -> commit.isVoid(transaction)
                                 ? Outcome.unchanged(Optional.<CommitOffsets.Result>empty())
                                 : offsets.commit(group, request, clock.millis(), in.producer(), transaction)))
-                .whenComplete((_, _) -> permissions.close(permission))
+                .whenComplete((_, _) -> inFlight.close(commit))
                 .thenCompose(result -> result.map(CompletableFuture::completedFuture)
                         .orElseGet(() -> commit(request, in, questions - 1)));
     }
@@ -96,7 +96,7 @@ final class TransactionalCommits {
      */
     CompletableFuture<Void> end(TransactionMarker marker) {
         // First the commits under way, then the state: a commit that is decided meanwhile is in one of the two.
-        Set<String> underWay = permissions.end(marker.producerId(), marker.number());
+        Set<String> underWay = inFlight.end(marker.producerId(), marker.number());
         return operations.readUnconfirmed(state -> waitingFor(marker, state)).thenCompose(waiting -> {
             waiting.addAll(underWay);
             return end(waiting, marker);
@@ -140,7 +140,7 @@ final class TransactionalCommits {
 
     /** Leadership came or went. */
     void onLeadership() {
-        permissions.voidAll();
+        inFlight.voidAll();
     }
 
     private static RequestException notLeader() {

@@ -38,7 +38,7 @@ final class FrameReader {
     private final MemoryBudget shared;
     private final Progress progress;
     private final Runnable cutOff;
-    private final Pace pace = new Pace();
+    private final LinkSpeed speed = new LinkSpeed();
     private final ByteBuffer ahead = ByteBuffer.allocate(AHEAD).flip();
 
     /** @param cutOff ends the connection when its slow request keeps others waiting */
@@ -56,7 +56,8 @@ final class FrameReader {
      *
      * @throws BadRequestException when it may not be read
      */
-    @Nullable Frame next() throws IOException, InterruptedException {
+    @Nullable
+    Frame next() throws IOException, InterruptedException {
         return awaitNext() ? next(shared) : null;
     }
 
@@ -72,18 +73,20 @@ final class FrameReader {
     }
 
     /** After {@link #awaitNext}: as {@link #next()}, with the memory of the given budget. */
-    @Nullable Frame next(MemoryBudget budget) throws IOException, InterruptedException {
+    @Nullable
+    Frame next(MemoryBudget budget) throws IOException, InterruptedException {
         int size = ahead.getInt();
         Api<?> api = limits.check(size, ahead.getShort(ahead.position()));
         long weight = FrameLimits.weight(api, size);
-        if (size > BEGINNING && !(pace.isKnown() && budget.isAtOnce(weight, pace.timeFor(size)))) {
+        if (size > BEGINNING && !(speed.isKnown() && budget.isAtOnce(weight, speed.timeFor(size)))) {
             return begin(api, size, weight, budget);
         }
         return fill(api, NOTHING, size, take(budget, weight));
     }
 
     /** As {@link #next}, for a client that has not logged in. It takes no memory from the others. */
-    @Nullable Frame nextBeforeLogin() throws IOException, InterruptedException {
+    @Nullable
+    Frame nextBeforeLogin() throws IOException, InterruptedException {
         if (fillAhead(Integer.BYTES) && nextSize() > BEFORE_LOGIN) {
             refuseLargeLogin();
         }
@@ -107,7 +110,8 @@ final class FrameReader {
     }
 
     /** The next message of a login, without its size; null when the peer has ended. */
-    @Nullable ByteBuffer nextSmall() throws IOException {
+    @Nullable
+    ByteBuffer nextSmall() throws IOException {
         if (!fillAhead(Integer.BYTES)) {
             return null;
         }
@@ -139,7 +143,7 @@ final class FrameReader {
         } finally {
             progress.keepsMemory(false);
         }
-        Duration expected = pace.timeFor(size - BEGINNING);
+        Duration expected = speed.timeFor(size - BEGINNING);
         return fill(
                 api,
                 beginning.flip(),
@@ -213,7 +217,7 @@ final class FrameReader {
             }
             progress.made();
         }
-        pace.measured(bytes.position() - begun, progress.last() - since);
+        speed.measured(bytes.position() - begun, progress.last() - since);
         return true;
     }
 }

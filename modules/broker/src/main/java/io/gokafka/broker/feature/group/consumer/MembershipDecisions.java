@@ -31,7 +31,7 @@ import java.util.TreeMap;
  *     href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-848%3A+The+Next+Generation+of+the+Consumer+Rebalance+Protocol">
  *     KIP-848, ConsumerGroupHeartbeat API</a>
  */
-public record MembershipDecisions(Topics topics, Pace pace) {
+public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
     /**
      * Joins, stays or leaves.
      *
@@ -91,7 +91,7 @@ public record MembershipDecisions(Topics topics, Pace pace) {
 
     /** Refuses one more member when the group is full. */
     public void checkRoom(Group group) {
-        if (group.members().size() >= pace.settings().maxMembers()) {
+        if (group.members().size() >= heartbeats.settings().maxMembers()) {
             throw new RequestException(
                     ErrorCode.GROUP_FULL,
                     "group " + group.name() + " has " + group.members().size()
@@ -119,7 +119,8 @@ public record MembershipDecisions(Topics topics, Pace pace) {
 
     private Outcome<GroupHeartbeat.Result> left(Group group, List<GroupRecord> changes, int epoch) {
         return new Outcome<>(
-                changes, new GroupHeartbeat.Result(epoch, pace.heartbeatInterval(group.name()), Optional.empty()));
+                changes,
+                new GroupHeartbeat.Result(epoch, heartbeats.heartbeatInterval(group.name()), Optional.empty()));
     }
 
     private Entrant joining(Group group, GroupHeartbeat request, RequestContext caller) {
@@ -180,7 +181,7 @@ public record MembershipDecisions(Topics topics, Pace pace) {
                 && owned.get().equals(next.assigned());
         return new GroupHeartbeat.Result(
                 next.epoch(),
-                stable ? pace.heartbeatInterval(group.name()) : pace.rebalanceInterval(group),
+                stable ? heartbeats.heartbeatInterval(group.name()) : heartbeats.rebalanceInterval(group),
                 told ? Optional.empty() : Optional.of(List.copyOf(next.assigned())));
     }
 

@@ -7,11 +7,11 @@ import io.gokafka.broker.feature.group.state.Group;
 import java.time.Duration;
 
 /**
- * How long the members of a group may be silent, and how often they are to be heard of: as the group's own settings say, else the broker's.
+ * The session timeout and the heartbeat interval of a group's members. A group's own settings override the broker's.
  *
  * <p>Threading: safe for use by several threads.
  */
-public record Pace(TopicView view, GroupSettings settings) {
+public record HeartbeatTimes(TopicView view, GroupSettings settings) {
     private static final Duration ROUND = Duration.ofMillis(500);
 
     /** Of a large group more heartbeats than 1,000 a second would keep its coordinator busy. */

@@ -8,13 +8,13 @@ import java.time.Duration;
  *
  * <p>For the group's thread.
  */
-final class Pace {
+final class SendPeriods {
     private static final long PERIOD_NANOS = Duration.ofMillis(10).toNanos();
 
     private final GroupContext context;
     private boolean isDue;
 
-    Pace(GroupContext context) {
+    SendPeriods(GroupContext context) {
         this.context = context;
     }
 

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * <p>For one thread.
  */
-final class Pace {
+final class LinkSpeed {
     /** What comes in one piece says nothing about the link. */
     private static final int LEAST_BYTES = 8 << 10;
 
