@@ -88,6 +88,56 @@ final class GuardedGrpcPortTest {
     }
 
     @Test
+    void floodOfStreamsCostsTheConnection() throws IOException {
+        assertFloodEnds(RawHttp2::call);
+    }
+
+    @Test
+    void floodOfResetsCostsTheConnection() throws IOException {
+        byte[] cancel = {0, 0, 0, 8};
+        assertFloodEnds((flood, stream) -> {
+            flood.call(stream);
+            flood.send(RawHttp2.RST_STREAM, 0, stream, cancel);
+        });
+    }
+
+    @Test
+    void floodOfPingsCostsTheConnection() throws IOException {
+        assertFloodEnds((flood, _) -> flood.send(RawHttp2.PING, 0, 0, new byte[8]));
+    }
+
+    @Test
+    void floodOfContinuationsCostsTheConnection() throws IOException {
+        for (int bytes : List.of(0, 16 << 10)) {
+            assertFloodEnds((flood, stream) ->
+                    flood.send(stream == 1 ? RawHttp2.HEADERS : RawHttp2.CONTINUATION, 0, 1, new byte[bytes]));
+        }
+    }
+
+    private interface Frames {
+        void send(RawHttp2 connection, int stream) throws IOException;
+    }
+
+    private void assertFloodEnds(Frames frames) throws IOException {
+        RawHttp2 flood = RawHttp2.greet(world.stranger("TLSv1.3"));
+        Thread.startVirtualThread(() -> {
+            try {
+                for (int stream = 1; stream < 20_000; stream += 2) {
+                    frames.send(flood, stream);
+                }
+            } catch (IOException _) {
+                // The reader sees the end, too.
+            }
+        });
+        try {
+            flood.socket().getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            assertFalse(e instanceof SocketTimeoutException, "the connection is still open");
+        }
+        assertServed(world.client("admin"), topics(1));
+    }
+
+    @Test
     void largestTokenPassesAndALargerOneIsToldTheLimit() {
         assertServed(world.client("x".repeat(PortLimits.TOKEN_BYTES)), topics(1));
         assertRefused(world.client("x".repeat(1 << 20)), topics(1), ErrorCode.UNAUTHENTICATED, "at most 65536 bytes");

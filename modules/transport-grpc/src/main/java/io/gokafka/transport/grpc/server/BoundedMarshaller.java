@@ -50,6 +50,7 @@ final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Mar
     @Override
     public M parse(InputStream stream) {
         CurrentCall call = CurrentCall.get();
+        call.bytes().parsing();
         try {
             Optional<Admission> withoutRights = call.admission().filter(Admission::isWithoutRights);
             if (withoutRights.isEmpty()) {
@@ -95,15 +96,19 @@ final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Mar
                 return bytes;
             }
             byte[] start = stream.readNBytes(CHEAP_TO_UNFOLD);
-            return start.length < CHEAP_TO_UNFOLD ? start : onCpuThreads(call, () -> readRest(start, stream, most));
+            call.bytes().unfoldedTo(start.length);
+            return start.length < CHEAP_TO_UNFOLD
+                    ? start
+                    : onCpuThreads(call, () -> readRest(start, stream, most, call));
         } catch (IOException e) {
             throw unreadable(e);
         }
     }
 
-    private static byte[] readRest(byte[] start, InputStream stream, int most) {
+    private static byte[] readRest(byte[] start, InputStream stream, int most, CurrentCall call) {
         try {
             byte[] rest = stream.readNBytes(most - start.length + 1);
+            call.bytes().unfoldedTo((long) start.length + rest.length);
             byte[] all = Arrays.copyOf(start, checked(start.length + rest.length, most));
             System.arraycopy(rest, 0, all, start.length, rest.length);
             return all;

@@ -63,7 +63,8 @@ final class Callers implements ServerInterceptor {
         }
         CurrentCall.get().begin(call, admission);
         Context context = AnswerPace.in(Context.current().withValue(CALLER, caller), call.getAttributes());
-        ServerCall.Listener<Q> listener = Contexts.interceptCall(context, call, headers, next);
+        ServerCall.Listener<Q> listener =
+                CurrentCall.get().releasingAtEnd(Contexts.interceptCall(context, call, headers, next));
         return withoutRights.isPresent() ? new CallsWithoutRights<>(listener, withoutRights.get()) : listener;
     }
 

@@ -22,6 +22,7 @@ final class ConsumeHandler implements ServerCalls.ServerStreamingMethod<ConsumeR
 
     @Override
     public void invoke(ConsumeRequest message, StreamObserver<ConsumeResponse> observer) {
+        CurrentCall.get().bytes().takenOver(); // the plan keeps little of the message
         ConsumePlan plan;
         try {
             plan = ConsumePlan.of(message, limits.maxFetchBytes());

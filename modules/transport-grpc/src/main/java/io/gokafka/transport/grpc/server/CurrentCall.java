@@ -4,6 +4,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.security.Admission;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.grpc.Context;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerStreamTracer;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class CurrentCall extends ServerStreamTracer {
     private static final Context.Key<CurrentCall> KEY = Context.key("gokafka-call");
 
+    private final CallBytes bytes;
     private @Nullable ServerCall<?, ?> call;
     private Optional<Admission> admission = Optional.empty();
     private boolean isCostly;
@@ -25,8 +27,17 @@ final class CurrentCall extends ServerStreamTracer {
     static final class ForEachCall extends ServerStreamTracer.Factory {
         @Override
         public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-            return new CurrentCall();
+            return new CurrentCall(MessageCounter.opening());
         }
+    }
+
+    private CurrentCall(CallBytes bytes) {
+        this.bytes = bytes;
+    }
+
+    @Override
+    public void inboundMessageRead(int number, long wireSize, long uncompressedSize) {
+        bytes.messageEnded(wireSize);
     }
 
     @Override
@@ -36,8 +47,29 @@ final class CurrentCall extends ServerStreamTracer {
 
     /** That of the call which this thread carries out. */
     static CurrentCall get() {
-        CurrentCall current = KEY.get();
-        return current == null ? new CurrentCall() : current;
+        return KEY.get();
+    }
+
+    CallBytes bytes() {
+        return bytes;
+    }
+
+    /** A listener that gives the call's bytes back when the call has ended. */
+    <Q> ServerCall.Listener<Q> releasingAtEnd(ServerCall.Listener<Q> listener) {
+        bytes.listening();
+        return new SimpleForwardingServerCallListener<>(listener) {
+            @Override
+            public void onCancel() {
+                bytes.callEnded();
+                super.onCancel();
+            }
+
+            @Override
+            public void onComplete() {
+                bytes.callEnded();
+                super.onComplete();
+            }
+        };
     }
 
     void begin(ServerCall<?, ?> call, Optional<Admission> admission) {

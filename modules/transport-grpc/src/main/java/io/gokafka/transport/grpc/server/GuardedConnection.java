@@ -97,12 +97,13 @@ final class GuardedConnection extends ChannelDuplexHandler {
         }
     }
 
-    private void pause() {
+    /** Stops reading until as many calls of {@link #resume} have followed. */
+    void pause() {
         pauses++;
         channel.config().setAutoRead(false);
     }
 
-    private void resume() {
+    void resume() {
         if (--pauses == 0) {
             channel.config().setAutoRead(true);
         }

@@ -46,7 +46,7 @@ final class Handshakes extends ServerTransportFilter {
     }
 
     /** Adds TLS to a connection's pipeline, and gRPC behind it when the handshake has succeeded. */
-    void begin(Channel channel, GuardedConnection connection, ChannelHandler grpc) {
+    void begin(Channel channel, GuardedConnection connection, Runnable addGrpc) {
         SSLEngine engine = security.tls().orElseThrow().acceptClient();
         engine.setWantClientAuth(true);
         engine.setHandshakeApplicationProtocolSelector((_, offered) -> offered.contains("h2") ? "h2" : "");
@@ -58,7 +58,8 @@ final class Handshakes extends ServerTransportFilter {
             if (done.isSuccess()) {
                 remember(
                         channel, new ConnectionLogin(security.logins().orElseThrow(), engine.getSession(), connection));
-                channel.pipeline().remove(quiet).addLast(grpc);
+                channel.pipeline().remove(quiet);
+                addGrpc.run();
                 enter(connection);
             } else if (done.cause() instanceof SSLException) {
                 security.handshakeFailed(remote, done.cause());

@@ -5,6 +5,7 @@ import java.time.Duration;
 /**
  * What all calls of a listener share.
  *
+ * @param received memory of messages that are not yet requests in progress
  * @param requests memory of requests in progress
  * @param answers memory of answers on their way
  * @param reads memory of what consume streams have read and unpacked; it is never kept for a client that is slow
@@ -13,6 +14,7 @@ import java.time.Duration;
  * @param maxFetchBytes the most batches in one answer
  */
 record Limits(
+        ReceiveBudget received,
         MemoryBudget requests,
         MemoryBudget answers,
         MemoryBudget reads,
@@ -30,12 +32,14 @@ record Limits(
 
     static Limits of(ServerSettings settings, int maxRequestBytes) {
         int bytes = settings.maxInFlightBytes();
+        int messageBytes = (int) Math.min((long) maxRequestBytes + ENVELOPE, Integer.MAX_VALUE - 8);
         return new Limits(
+                new ReceiveBudget(bytes, messageBytes, System::nanoTime),
                 new MemoryBudget(bytes, PATIENCE),
                 new MemoryBudget(bytes, PATIENCE),
                 new MemoryBudget(bytes, PATIENCE_TO_READ),
                 new MemoryBudget(bytes, PATIENCE),
-                (int) Math.min((long) maxRequestBytes + ENVELOPE, Integer.MAX_VALUE - 8),
+                messageBytes,
                 settings.maxFetchBytes());
     }
 }

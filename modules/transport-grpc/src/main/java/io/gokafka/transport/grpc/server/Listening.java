@@ -61,7 +61,8 @@ final class Listening {
                 .channelFactory(() -> new BoundedAcceptor(
                         guard,
                         security.tls().isPresent(),
-                        connection -> new ProtocolSwitch(kafka, handshakes, connection, HANDSHAKE_SECONDS)))
+                        connection -> new ProtocolSwitch(
+                                kafka, handshakes, connection, limits.received(), HANDSHAKE_SECONDS)))
                 .maxInboundMetadataSize(security.tls().isPresent() ? MAX_HEADERS : MAX_HEADERS_WITHOUT_LOGINS)
                 .addStreamTracerFactory(new CurrentCall.ForEachCall())
                 .withChildOption(ChannelOption.TCP_NODELAY, true)
@@ -71,6 +72,7 @@ final class Listening {
                 .intercept(new Callers(security))
                 .addServices(services.all());
         limit(builder, settings, limits);
+        var _ = threads.accepting().scheduleWithFixedDelay(limits.received()::sweep, 1, 1, TimeUnit.SECONDS);
         try {
             return builder.build().start();
         } catch (IOException e) {

@@ -81,6 +81,7 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
             }
             answered(failed(message.getCorrelation(), Answers.failure(e)));
         }
+        CurrentCall.get().bytes().takenOver();
         readOn();
     }
 

@@ -7,6 +7,7 @@ import io.gokafka.api.security.Session;
 import io.gokafka.api.security.Tls;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -32,12 +33,19 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
     private final Handshakes handshakes;
     private final GuardedConnection connection;
     private final int patienceSeconds;
+    private final ReceiveBudget budget;
     private @Nullable ChannelHandler grpc;
     private @Nullable Future<?> silence;
     private boolean isRefused;
 
     /** To be put into the pipeline of a connection that is not registered yet, right behind its guard. */
-    ProtocolSwitch(KafkaListener kafka, Handshakes handshakes, GuardedConnection connection, int patienceSeconds) {
+    ProtocolSwitch(
+            KafkaListener kafka,
+            Handshakes handshakes,
+            GuardedConnection connection,
+            ReceiveBudget budget,
+            int patienceSeconds) {
+        this.budget = budget;
         this.connection = connection;
         this.handshakes = handshakes;
         this.kafka = kafka;
@@ -61,7 +69,7 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
         if (isRefused) {
             bytes.release();
         } else if (first == Tls.FIRST_BYTE && handshakes.security().tls().isPresent()) {
-            handshakes.begin(context.channel(), connection, Objects.requireNonNull(grpc));
+            handshakes.begin(context.channel(), connection, () -> addGrpc(context.channel()));
             pass(context, bytes);
         } else if (!handshakes.security().isRequired() && !enterAnonymously()) {
             bytes.release();
@@ -72,9 +80,14 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
             bytes.release();
             refuse(context);
         } else {
-            context.pipeline().addLast(grpc);
+            addGrpc(context.channel());
             pass(context, bytes);
         }
+    }
+
+    private void addGrpc(Channel channel) {
+        channel.pipeline().addLast(Objects.requireNonNull(grpc));
+        MessageCounter.install(channel, connection, budget);
     }
 
     /** Whether the port has a place for a client without TLS. */

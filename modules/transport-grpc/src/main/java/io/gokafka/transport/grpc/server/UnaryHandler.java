@@ -45,6 +45,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
         ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
         call.setOnCancelHandler(() -> {}); // an answer that no one waits for is dropped rather than refused
         try (MemoryBudget.Share _ = limits.requests().take(weight(message))) {
+            CurrentCall.get().bytes().takenOver();
             if (drain.hasBegun()) {
                 throw Drain.FAILURE.toException();
             }

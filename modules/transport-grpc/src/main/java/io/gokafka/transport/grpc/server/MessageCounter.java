@@ -1,0 +1,158 @@
+package io.gokafka.transport.grpc.server;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * Sees a connection's HTTP/2 frames before gRPC does, and counts their data in a {@link ReceiveBudget}.
+ *
+ * <p>Threading: {@link #user}, {@link #resume} and {@link #resetCalls} are for any thread. All else runs on the connection's event loop.
+ */
+final class MessageCounter extends Http2FrameListenerDecorator implements ReceiveBudget.Connection {
+    private static final System.Logger LOG = System.getLogger(MessageCounter.class.getName());
+
+    /** gRPC makes a call while it reads the headers, and does not tell the call's stream. */
+    private static final ScopedValue<CallBytes> OPENING = ScopedValue.newInstance();
+
+    /** gRPC keeps a frame as a slice, which holds the whole buffer of a read. Smaller frames are copied. */
+    private static final int SMALL_FRAME = 1 << 10;
+
+    private final Http2ConnectionHandler grpc;
+    private final ChannelHandlerContext context;
+    private final GuardedConnection connection;
+    private final ReceiveBudget.Account account;
+
+    /** By stream; the oldest first. */
+    private final SequencedMap<Integer, CallBytes> calls = new LinkedHashMap<>();
+
+    private MessageCounter(ChannelHandlerContext context, GuardedConnection connection, ReceiveBudget budget) {
+        Http2ConnectionHandler handler = (Http2ConnectionHandler) context.handler();
+        super(handler.decoder().frameListener());
+        grpc = handler;
+        this.context = context;
+        this.connection = connection;
+        account = budget.open(this);
+    }
+
+    /** Begins to count on a connection whose pipeline gRPC has just joined. */
+    static void install(Channel channel, GuardedConnection connection, ReceiveBudget budget) {
+        if (!channel.isActive()) {
+            return;
+        }
+        MessageCounter counter = new MessageCounter(
+                Objects.requireNonNull(channel.pipeline().context(Http2ConnectionHandler.class)), connection, budget);
+        channel.closeFuture().addListener(_ -> counter.account.close());
+        counter.grpc.decoder().frameListener(counter);
+        counter.grpc.connection().addListener(new Http2ConnectionAdapter() {
+            @Override
+            public void onStreamClosed(Http2Stream stream) {
+                Optional.ofNullable(counter.calls.remove(stream.id())).ifPresent(CallBytes::streamClosed);
+            }
+        });
+    }
+
+    /** The bytes of the call that this thread is making. */
+    static CallBytes opening() {
+        return OPENING.get();
+    }
+
+    /** Netty's decoder passes all headers to this method, with or without a priority. */
+    @Override
+    public void onHeadersRead(
+            ChannelHandlerContext context,
+            int stream,
+            Http2Headers headers,
+            int dependency,
+            short weight,
+            boolean isExclusive,
+            int padding,
+            boolean isLast)
+            throws Http2Exception {
+        CallBytes call = calls.computeIfAbsent(stream, _ -> new CallBytes(account));
+        var _ = ScopedValue.where(OPENING, call).call(() -> {
+            super.onHeadersRead(context, stream, headers, dependency, weight, isExclusive, padding, isLast);
+            return call;
+        });
+    }
+
+    @Override
+    public int onDataRead(ChannelHandlerContext context, int stream, ByteBuf data, int padding, boolean isLast)
+            throws Http2Exception {
+        CallBytes call = calls.get(stream);
+        if (call != null) {
+            call.received(data.readableBytes());
+        }
+        if (isLast || data.readableBytes() >= SMALL_FRAME) {
+            return super.onDataRead(context, stream, data, padding, isLast);
+        }
+        ByteBuf copy = Unpooled.copiedBuffer(data);
+        try {
+            return super.onDataRead(context, stream, copy, padding, false);
+        } finally {
+            copy.release();
+        }
+    }
+
+    @Override
+    public String user() {
+        return connection.admission().user();
+    }
+
+    @Override
+    public void pause() {
+        connection.pause();
+    }
+
+    @Override
+    public void resume() {
+        onEventLoop(connection::resume);
+    }
+
+    @Override
+    public void resetCalls(long bytes, String why) {
+        onEventLoop(() -> resetNewest(bytes, why));
+    }
+
+    /** Clients repeat a refused stream by themselves, so that code is only for a call of which nothing was carried out. */
+    private void resetNewest(long bytes, String why) {
+        long freed = 0;
+        for (int stream : List.copyOf(calls.sequencedKeySet().reversed())) {
+            CallBytes call = calls.get(stream);
+            if (freed < bytes && call != null && call.held() > 0) {
+                freed += call.held();
+                Http2Error code = call.hasWholeMessage() ? Http2Error.CANCEL : Http2Error.REFUSED_STREAM;
+                grpc.onError(context, false, Http2Exception.streamError(stream, code, "%s", why));
+            }
+        }
+        if (freed > 0) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "calls of {0} are reset: {1}",
+                    connection.admission().remote(),
+                    why);
+        }
+    }
+
+    private void onEventLoop(Runnable task) {
+        try {
+            context.executor().execute(task);
+        } catch (RejectedExecutionException _) {
+            // The port is closed, and so is the connection.
+        }
+    }
+}

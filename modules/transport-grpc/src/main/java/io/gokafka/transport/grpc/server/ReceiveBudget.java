@@ -1,0 +1,250 @@
+package io.gokafka.transport.grpc.server;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Bounds the bytes that a port has read and that no request in progress has taken over. gRPC bounds only one message and the calls of one
+ * connection.
+ *
+ * <p>Each user has a limit, and all users together have a higher one. Beyond a limit, connections are not read. Only the connection that
+ * has waited longest for the end of a message may exceed the limit, by one message, so that honest senders finish in turns. When a
+ * connection has not been read for {@link #PATIENCE}, the connections that hold most lose calls. A connection that holds little is always
+ * read.
+ *
+ * <p>Threading: safe for use by several threads; nothing waits. Below the limit of one user, no lock is taken.
+ */
+final class ReceiveBudget {
+    static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** Heartbeats, commits and fetches must not wait for large appends. */
+    static final int ALWAYS_READ_BYTES = 64 << 10;
+
+    /** What the budget needs of a connection. No method may block. */
+    interface Connection {
+        String user();
+
+        /** Called only from within {@link Account#received}. */
+        void pause();
+
+        void resume();
+
+        /** Resets calls that hold at least so many bytes, and logs the reason. */
+        void resetCalls(long bytes, String why);
+    }
+
+    private final long userBytes;
+    private final long portBytes;
+    private final long messageBytes;
+    private final LongSupplier nanos;
+    private final AtomicLong total = new AtomicLong();
+    private final AtomicLong turns = new AtomicLong();
+    private final Set<Account> accounts = ConcurrentHashMap.newKeySet();
+
+    /** Since when each connection is not read. Guarded by this. */
+    private final Map<Account, Long> paused = new LinkedHashMap<>();
+
+    private volatile boolean mayHavePaused;
+
+    /**
+     * Makes an empty budget. One user alone cannot reach the limit of the port.
+     *
+     * @param bytes twice the limit of one user
+     * @param messageBytes the largest message
+     */
+    ReceiveBudget(long bytes, long messageBytes, LongSupplier nanos) {
+        userBytes = bytes / 2;
+        portBytes = bytes + messageBytes;
+        this.messageBytes = messageBytes;
+        this.nanos = nanos;
+    }
+
+    Account open(Connection connection) {
+        Account account = new Account(connection);
+        accounts.add(account);
+        return account;
+    }
+
+    /** Makes room when a connection has been paused for too long. The owner of the port calls this about once a second. */
+    synchronized void sweep() {
+        accounts.removeIf(account -> account.isClosed && account.held.get() == 0);
+        resumeWhatFits();
+        long now = nanos.getAsLong();
+        if (paused.values().stream().anyMatch(since -> now - since >= PATIENCE.toNanos())) {
+            Usage usage = new Usage();
+            long freed = 0;
+            for (Group user : usage.byUser.values()) {
+                freed += user.shrinkBy(user.bytes - userBytes);
+            }
+            if (freed == 0) {
+                var _ = usage.all.shrinkBy(usage.all.bytes - portBytes);
+            }
+        }
+    }
+
+    private synchronized void pauseUnlessItFits(Account account) {
+        mayHavePaused = true; // before the bytes are summed up, so that no release is missed
+        if (!paused.containsKey(account) && !new Usage().mayRead(account)) {
+            paused.put(account, nanos.getAsLong());
+            account.connection.pause();
+        }
+        mayHavePaused = !paused.isEmpty();
+    }
+
+    private synchronized void resumeWhatFits() {
+        if (paused.isEmpty()) {
+            return;
+        }
+        Usage usage = new Usage();
+        for (Account account : List.copyOf(paused.keySet())) {
+            if (account.isClosed || usage.mayRead(account)) {
+                paused.remove(account);
+                account.connection.resume();
+            }
+        }
+        mayHavePaused = !paused.isEmpty();
+    }
+
+    /** The bytes of one connection. */
+    final class Account {
+        private final Connection connection;
+        private final AtomicLong held = new AtomicLong();
+
+        /** Lower for the connection that has waited longer for the end of a message. */
+        private volatile long turn;
+
+        private volatile boolean isClosed;
+
+        private Account(Connection connection) {
+            this.connection = connection;
+        }
+
+        /** Counts bytes that were read, and pauses the connection if they exceed a limit. */
+        void received(long bytes) {
+            if (add(bytes) > userBytes && held.get() > ALWAYS_READ_BYTES) {
+                pauseUnlessItFits(this);
+            }
+        }
+
+        /** Counts bytes that a message has unfolded to. False when there is no room; the bytes are counted in either case. */
+        boolean unfolded(long bytes) {
+            return add(bytes) <= userBytes || held.get() <= ALWAYS_READ_BYTES || new Usage().hasRoom(this);
+        }
+
+        private long add(long bytes) {
+            if (held.getAndAdd(bytes) <= ALWAYS_READ_BYTES) {
+                turn = turns.incrementAndGet();
+            }
+            return total.addAndGet(bytes);
+        }
+
+        /** A message is complete, so the turn passes to another connection. */
+        void messageEnded() {
+            turn = turns.incrementAndGet();
+            if (mayHavePaused) {
+                resumeWhatFits();
+            }
+        }
+
+        void release(long bytes) {
+            held.addAndGet(-bytes);
+            total.addAndGet(-bytes);
+            if (mayHavePaused) {
+                resumeWhatFits();
+            }
+        }
+
+        /** The connection has ended. Its calls may hold bytes for a moment longer. */
+        void close() {
+            isClosed = true;
+        }
+    }
+
+    private record Holding(Account account, long bytes, long turn) {}
+
+    /** What all connections hold at one moment. A connection's user changes with its login, so no sums are kept. */
+    private final class Usage {
+        final Group all = new Group(portBytes, "all users together");
+        final Map<String, Group> byUser = new HashMap<>();
+
+        Usage() {
+            for (Account account : accounts) {
+                Holding holding = new Holding(account, account.held.get(), account.turn);
+                if (holding.bytes() > 0) {
+                    all.add(holding);
+                    ofUser(account).add(holding);
+                }
+            }
+        }
+
+        private Group ofUser(Account account) {
+            return byUser.computeIfAbsent(account.connection.user(), _ -> new Group(userBytes, "its user"));
+        }
+
+        boolean mayRead(Account account) {
+            return account.held.get() <= ALWAYS_READ_BYTES
+                    || (all.mayRead(account) && ofUser(account).mayRead(account));
+        }
+
+        boolean hasRoom(Account account) {
+            return all.hasRoom() && ofUser(account).hasRoom();
+        }
+    }
+
+    /** Connections that share a limit. */
+    private final class Group {
+        private final long limit;
+        private final String name;
+        private final List<Holding> holdings = new ArrayList<>();
+        private long bytes;
+        private long firstTurn = Long.MAX_VALUE;
+
+        Group(long limit, String name) {
+            this.limit = limit;
+            this.name = name;
+        }
+
+        void add(Holding holding) {
+            holdings.add(holding);
+            bytes += holding.bytes();
+            if (holding.bytes() > ALWAYS_READ_BYTES) {
+                firstTurn = Math.min(firstTurn, holding.turn());
+            }
+        }
+
+        boolean mayRead(Account account) {
+            return bytes <= limit || (account.turn <= firstTurn && hasRoom());
+        }
+
+        boolean hasRoom() {
+            return bytes <= limit + messageBytes;
+        }
+
+        /** Takes from the connections that hold most, and returns how many bytes it has asked for. */
+        long shrinkBy(long excess) {
+            holdings.sort(Comparator.comparingLong(Holding::bytes).reversed());
+            long asked = 0;
+            for (int i = 0; asked < excess; i++) {
+                long part = Math.min(excess - asked, holdings.get(i).bytes());
+                holdings.get(i)
+                        .account()
+                        .connection
+                        .resetCalls(
+                                part,
+                                "unfinished messages of " + name + " take more than " + limit
+                                        + " bytes; see grpc-max-in-flight-bytes");
+                asked += part;
+            }
+            return asked;
+        }
+    }
+}

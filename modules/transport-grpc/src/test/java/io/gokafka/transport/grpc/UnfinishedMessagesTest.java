@@ -1,0 +1,141 @@
+package io.gokafka.transport.grpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.api.transport.Transport;
+import io.gokafka.api.transport.TransportContext;
+import io.gokafka.tck.transport.ScriptedBroker;
+import io.gokafka.transport.grpc.proto.LogGrpc;
+import io.gokafka.transport.grpc.proto.ProduceRequest;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The memory of messages that have not arrived whole, or whose calls have not gone on. A user has 2 MiB, and 4 MiB more for one turn. */
+@Timeout(60)
+final class UnfinishedMessagesTest {
+    private static final Produce.Result STORED = new Produce.Result(5, 0);
+    private static final byte[] MESSAGE = ProduceRequests.batchOf(500_000).toByteArray();
+
+    private final ScriptedBroker broker = new ScriptedBroker();
+    private final Transport server = new GrpcTransportProvider()
+            .start(new TransportContext(
+                    broker,
+                    new Settings(Map.of(
+                            "transports", "grpc", "grpc-addr", "127.0.0.1:0", "grpc-max-in-flight-bytes", "4MiB")),
+                    4 << 20));
+    private final List<AutoCloseable> clients = new ArrayList<>();
+
+    @BeforeEach
+    void answer() {
+        broker.answers(STORED);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable client : clients) {
+            client.close();
+        }
+        server.close();
+    }
+
+    @Test
+    void clientThatFinishesNoCallIsNotReadAndThenLosesCalls() throws Exception {
+        RawHttp2 greedy = connect();
+        AtomicInteger sent = new AtomicInteger();
+        Thread.startVirtualThread(() -> {
+            try {
+                for (int i = 0; i < 400; i++) {
+                    greedy.call(2 * i + 1);
+                    greedy.message(2 * i + 1, MESSAGE, i % 2); // a whole message waits for the end of its call
+                    sent.incrementAndGet();
+                }
+            } catch (IOException _) {
+                // The test has ended.
+            }
+        });
+
+        int newestRead = greedy.await(RawHttp2.RST_STREAM) / 2 + 1;
+
+        assertTrue(newestRead * MESSAGE.length < 7 << 20, newestRead + " calls were read");
+        assertTrue(sent.get() < 400);
+        greedy.socket().close();
+        produce(client(), 3 << 20).join();
+    }
+
+    @Test
+    void compressedMessagesCountAsTheyUnfold() throws InterruptedException {
+        ManagedChannel channel = NettyChannelBuilder.forAddress(
+                        "127.0.0.1", server.boundAddress().port())
+                .usePlaintext()
+                .build();
+        clients.add(channel::shutdownNow);
+        LogGrpc.LogBlockingStub log = LogGrpc.newBlockingStub(channel).withCompression("gzip");
+        ProduceRequest request = ProduceRequests.batchOf(2 << 20);
+        for (int i = 0; i < 5; i++) {
+            var _ = log.produce(request);
+        }
+
+        broker.answersWith(_ -> new CompletableFuture<>());
+        BlockingQueue<String> refusals = new LinkedBlockingQueue<>();
+        for (int i = 0; i < 6; i++) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    var _ = log.produce(request);
+                } catch (StatusRuntimeException e) {
+                    refusals.add(String.valueOf(e.getMessage()));
+                }
+            });
+        }
+
+        String first = refusals.take();
+        assertTrue(first.contains("unfinished requests take all memory"), first);
+    }
+
+    @Test
+    void producersThatSendMoreThanTheLimitAtOnceTakeTurnsAndLoseNothing() {
+        List<CompletableFuture<Produce.Result>> answers = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            ClientTransport client = client();
+            for (int batch = 0; batch < 3; batch++) {
+                answers.add(produce(client, 2 << 20));
+            }
+        }
+
+        answers.forEach(answer -> assertEquals(STORED, answer.join()));
+    }
+
+    private RawHttp2 connect() throws IOException {
+        Socket socket = new Socket("127.0.0.1", server.boundAddress().port());
+        clients.add(socket);
+        return RawHttp2.greet(socket);
+    }
+
+    private ClientTransport client() {
+        ClientTransport client = new GrpcClientTransportProvider().open(Settings.defaults());
+        clients.add(client);
+        return client;
+    }
+
+    private CompletableFuture<Produce.Result> produce(ClientTransport client, int bytes) {
+        return client.broker(server.boundAddress()).submit(ProduceRequests.of(0, bytes), RequestContext.LOCAL);
+    }
+}
