@@ -40,7 +40,8 @@ final class SecureRevokeCommand implements Command {
         }
         Revoker revoker = new Revoker(new SecureFolder(out));
         List<BigInteger> serials = user.map(revoker::ofUser)
-                .orElseGet(() -> List.of(file == null ? number(String.valueOf(serial)) : revoker.ofFile(file)));
+                .orElseGet(() -> List.of(
+                        file == null ? revoker.ofSerial(number(String.valueOf(serial))) : revoker.ofFile(file)));
         Path list = revoker.revoke(serials, Instant.now());
         invocation
                 .out()
@@ -48,6 +49,9 @@ final class SecureRevokeCommand implements Command {
                         + serials.stream().map(Revoker::text).collect(Collectors.joining(", ")) + " in " + list
                         + "; copy that file to each broker, beside its ca.pem. A broker takes it without a restart");
         user.ifPresent(revoker::checkNoneIsLeft);
+        if (serial != null) {
+            revoker.checkSurelyRevoked(serials.getFirst());
+        }
         return ExitCode.OK;
     }
 

@@ -85,6 +85,36 @@ public final class Revoker {
         return certificate.getSerialNumber();
     }
 
+    /** A serial number that an operator has typed. Fails when the folder knows that another authority has signed that certificate. */
+    public BigInteger ofSerial(BigInteger serial) {
+        List<X509Certificate> known = withSerial(serial);
+        if (!known.isEmpty() && known.stream().noneMatch(this::isOwn)) {
+            throw CliException.failed("the certificate with the serial " + text(serial)
+                    + " was not revoked: ca.key is not the key of its authority, '"
+                    + known.getFirst().getIssuerX500Principal().getName()
+                    + "'. Take that authority out of ca.pem on each broker");
+        }
+        return serial;
+    }
+
+    /** Fails when the folder does not know a serial number, and another authority in {@code ca.pem} may have signed that certificate. */
+    public void checkSurelyRevoked(BigInteger serial) {
+        if (withSerial(serial).isEmpty()
+                && !folder.certificatesIn("ca.pem").stream().allMatch(this::isOwn)) {
+            throw CliException.failed("the certificate with the serial " + text(serial)
+                    + " may still be valid: " + folder.path() + " does not know it, and ca.pem has an authority that"
+                    + " ca.key does not belong to. Name the certificate by --file to be sure, or take the other authority"
+                    + " out of ca.pem on each broker");
+        }
+    }
+
+    private List<X509Certificate> withSerial(BigInteger serial) {
+        return Stream.of(SecureFolder.ISSUED, "broker.pem")
+                .flatMap(name -> unlessDamaged(name).stream())
+                .filter(each -> each.getSerialNumber().equals(serial))
+                .toList();
+    }
+
     /** Adds serial numbers to {@code revoked.pem}, and returns that file. The lists of other authorities stay in the file. */
     public Path revoke(Collection<BigInteger> serials, Instant now) throws IOException {
         checkNotInUse(serials);
@@ -119,7 +149,8 @@ public final class Revoker {
     }
 
     private void checkNotInUse(Collection<BigInteger> serials) {
-        if (ofBrokers().stream().anyMatch(each -> isOwn(each) && serials.contains(each.getSerialNumber()))) {
+        if (unlessDamaged("broker.pem").stream()
+                .anyMatch(each -> isOwn(each) && serials.contains(each.getSerialNumber()))) {
             throw CliException.usage(
                     "this is the certificate in " + folder.path().resolve("broker.pem")
                             + ", and the brokers would refuse each other: run 'gokafka secure renew' first, and copy the new"
@@ -127,10 +158,10 @@ public final class Revoker {
         }
     }
 
-    /** No broker uses a damaged file, and such a file must not hold up a revocation. */
-    private List<X509Certificate> ofBrokers() {
+    /** A damaged file must not hold up a revocation. */
+    private List<X509Certificate> unlessDamaged(String name) {
         try {
-            return folder.certificatesIn("broker.pem");
+            return folder.certificatesIn(name);
         } catch (ConfigException _) {
             return List.of();
         }

@@ -39,7 +39,7 @@ public record SecureFolder(Path path) {
     /** How long an authority lasts, and so any certificate. */
     public static final int MOST_DAYS = 3650;
 
-    /** The users' certificates that were made and have not expired, without their keys. */
+    /** The users' certificates and the brokers' earlier ones, without their keys. Expired certificates are left out. */
     static final String ISSUED = "issued.pem";
 
     /** The kinds of alternative names that are hosts: DNS names and IP addresses (RFC 5280). */
@@ -98,6 +98,7 @@ public record SecureFolder(Path path) {
         } catch (CertificateParsingException e) {
             throw CliException.failed(file + " has damaged host names", e);
         }
+        remember(Stream.of(earlier));
         write(file, brokerFile(authority, hosts, days));
         return earlier;
     }
@@ -122,13 +123,14 @@ public record SecureFolder(Path path) {
     private void remember(Stream<X509Certificate> certificates) throws IOException {
         Instant now = Instant.now();
         try (FileChannel _ = lock()) {
-            write(
-                    path.resolve(ISSUED),
-                    Stream.concat(certificatesIn(ISSUED).stream(), certificates)
-                            .filter(each -> each.getNotAfter().toInstant().isAfter(now))
-                            .distinct()
-                            .map(SecureFolder::pem)
-                            .collect(Collectors.joining()));
+            String valid = Stream.concat(certificatesIn(ISSUED).stream(), certificates)
+                    .filter(each -> each.getNotAfter().toInstant().isAfter(now))
+                    .distinct()
+                    .map(SecureFolder::pem)
+                    .collect(Collectors.joining());
+            if (!valid.isEmpty()) { // a file without a certificate cannot be read
+                write(path.resolve(ISSUED), valid);
+            }
         }
     }
 

@@ -56,6 +56,10 @@ class SecureFolderTest {
         lists.getLast().verify(next.authority().getCertificate().getPublicKey());
 
         revoker.checkNoneIsLeft("ann");
+        revoker.checkSurelyRevoked(revoker.ofSerial(replaced.getSerialNumber()));
+        new Revoker(old).checkSurelyRevoked(BigInteger.TEN);
+        BigInteger unknown = revoker.ofSerial(BigInteger.TEN);
+        assertThrows(CliException.class, () -> revoker.checkSurelyRevoked(unknown));
         Files.copy(old.certify("bob", 1).getFirst(), next.path().resolve("clients/bob.pem"));
         String left = String.valueOf(
                 assertThrows(CliException.class, () -> revoker.ofUser("bob")).getMessage());
@@ -63,6 +67,8 @@ class SecureFolderTest {
         next.certify("bob", 1);
         assertEquals(1, revoker.ofUser("bob").size());
         assertThrows(CliException.class, () -> revoker.checkNoneIsLeft("bob"));
+        BigInteger ofOldAuthority = first(old, "clients/bob.pem").getSerialNumber();
+        assertThrows(CliException.class, () -> revoker.ofSerial(ofOldAuthority));
 
         assertThrows(CliException.class, () -> revoker.ofUser("nobody"));
         assertThrows(CliException.class, () -> revoker.ofFile(old.path().resolve("broker.pem")));
