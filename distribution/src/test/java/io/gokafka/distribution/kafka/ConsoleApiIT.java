@@ -120,7 +120,9 @@ class ConsoleApiIT {
                 socket.getOutputStream()
                         .write(("GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1.example.org\r\nConnection: close\r\n\r\n")
                                 .getBytes(UTF_8));
-                assertTrue(new String(socket.getInputStream().readAllBytes(), UTF_8).startsWith("HTTP/1.1 403"));
+                // The console's files tell nothing of the cluster, and load balancers ask for them.
+                assertTrue(new String(socket.getInputStream().readAllBytes(), UTF_8)
+                        .startsWith(path.equals("/") ? "HTTP/1.1 200" : "HTTP/1.1 403"));
             }
         }
     }

@@ -21,9 +21,11 @@ public final class KnownHosts {
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]*|\\[[0-9a-fA-F:.]+]");
 
     private final Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final boolean isOnLoopback;
 
-    /** These names, {@code localhost} and all IP addresses. */
-    KnownHosts(Collection<String> names) {
+    /** These names, {@code localhost} and all IP addresses. {@code isOnLoopback} tells where the port listens. */
+    KnownHosts(Collection<String> names, boolean isOnLoopback) {
+        this.isOnLoopback = isOnLoopback;
         this.names.add("localhost");
         this.names.addAll(names);
     }
@@ -31,15 +33,25 @@ public final class KnownHosts {
     /** The broker's own names, and those of {@code console-hosts}. */
     public static KnownHosts of(Settings settings) {
         BrokerConfig.Listeners listeners = BrokerConfig.from(settings).listeners();
-        KnownHosts hosts = new KnownHosts(List.of(
-                listeners.http().host(),
-                listeners.httpAdvertised(listeners.http()).host()));
+        KnownHosts hosts = new KnownHosts(
+                List.of(
+                        listeners.http().host(),
+                        listeners.httpAdvertised(listeners.http()).host()),
+                listeners.http().isLoopback());
         hosts.names.addAll(settings.get(MonitoringKeys.CONSOLE_HOSTS));
         return hosts;
     }
 
+    /**
+     * Whether a request without a login may read the status and the metrics. Monitors on other machines come under any name that leads to
+     * the port, so only a port on loopback needs a known name.
+     */
+    public boolean maySeeStatus(HttpRequest request) {
+        return !isOnLoopback || isKnown(request);
+    }
+
     /** Whether a request names the broker by a known name, by an address, or not at all. */
-    boolean isKnown(HttpRequest request) {
+    private boolean isKnown(HttpRequest request) {
         String host = host(request);
         return names.contains(host) || ADDRESS.matcher(host).matches();
     }

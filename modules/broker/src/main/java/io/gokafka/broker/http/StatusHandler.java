@@ -38,7 +38,7 @@ public final class StatusHandler implements HttpHandler {
     /** A probe may come under any name. But remarks name topics, so they are only for who may see topics without a login. */
     private HttpAnswer ready(HttpRequest request) {
         return switch (source.readiness()) {
-            case Readiness.Ready _ when security.isRequired() || !hosts.isKnown(request) -> HttpAnswer.ok("ok\n");
+            case Readiness.Ready _ when security.isRequired() || !hosts.maySeeStatus(request) -> HttpAnswer.ok("ok\n");
             case Readiness.Ready(List<String> remarks) ->
                 HttpAnswer.ok(
                         Stream.concat(Stream.of("ok"), remarks.stream()).collect(Collectors.joining("\n", "", "\n")));
@@ -60,7 +60,7 @@ public final class StatusHandler implements HttpHandler {
     /** Brokers that join, and commands, ask in HTTP/1.0 under whatever name they were given. They need no topics. */
     private HttpAnswer cluster(HttpRequest request) throws InterruptedException {
         RequestContext client = new HttpLogin(security).observer(request);
-        boolean isUnknown = HttpLogin.isAnonymous(client) && !hosts.isKnown(request);
+        boolean isUnknown = HttpLogin.isAnonymous(client) && !hosts.maySeeStatus(request);
         if (isUnknown && !request.isHttp10()) {
             hosts.check(request);
         }

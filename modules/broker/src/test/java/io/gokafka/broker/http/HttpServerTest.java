@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.Settings;
 import io.gokafka.api.security.Security;
 import java.io.IOException;
 import java.net.Socket;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
@@ -328,6 +330,18 @@ class HttpServerTest {
         refused(403, "console-hosts", "GET /cluster?format=text" + other);
         String ofJoiner = RawHttp.exchange(address, "GET /cluster" + other.replace("1.1", "1.0"));
         assertTrue(ofJoiner.contains("\"grpc\":\"[::1]:9092\"") && ofJoiner.endsWith("\"topics\":[]}\n"), ofJoiner);
+    }
+
+    @Test
+    void portThatOtherMachinesReachTellsTheStatusUnderAnyName() throws IOException {
+        status.readiness = new Readiness.Ready(List.of("t-0 does not work here"));
+        KnownHosts hosts =
+                KnownHosts.of(new Settings(Map.of("http-addr", "0.0.0.0:8080", "http-advertised-addr", "node1:8080")));
+        server.close();
+        server = HttpServer.start(TestStatus.ANY_PORT, new StatusHandler(status, Security.OFF, hosts), Security.OFF);
+
+        assertTrue(RawHttp.get(server.boundAddress(), "/cluster").contains("\"name\":\"t\""));
+        assertEquals("ok\nt-0 does not work here\n", RawHttp.body(RawHttp.get(server.boundAddress(), "/health/ready")));
     }
 
     @Test

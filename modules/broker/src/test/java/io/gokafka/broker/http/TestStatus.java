@@ -20,7 +20,7 @@ final class TestStatus implements StatusSource {
 
     static HttpServer serve(HostPort address, StatusSource source, Security security) {
         return HttpServer.start(
-                address, new StatusHandler(source, security, new KnownHosts(List.of("test"))), security);
+                address, new StatusHandler(source, security, new KnownHosts(List.of("test"), true)), security);
     }
 
     /** {@code /echo} logs its client in and answers with the body. {@code /large} has 24 MiB. */

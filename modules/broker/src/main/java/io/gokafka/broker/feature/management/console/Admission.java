@@ -48,20 +48,13 @@ final class Admission {
         return visits;
     }
 
-    /** The client of {@code /metrics}. Beyond loopback, Prometheus comes under any name that leads to the machine. */
+    /** The client of {@code /metrics}. */
     RequestContext scraper(HttpRequest request) throws InterruptedException {
         RequestContext client = login.observer(request);
-        if (isAnonymous(client) && isOnLoopback) {
+        if (isAnonymous(client) && !hosts.maySeeStatus(request)) {
             hosts.check(request);
         }
         return client;
-    }
-
-    /** The console's files need no login. Over TLS they are served under any name, as a login may follow. */
-    void checkVisitor(HttpRequest request) {
-        if (request.peer().tls().isEmpty()) {
-            hosts.check(request);
-        }
     }
 
     /** The client of a request to the API; throws {@link RequestException} when it is not let in. */

@@ -55,7 +55,6 @@ public final class Site {
                 && host.matches("[\\w.:\\[\\]-]{1,260}")) {
             return HttpAnswer.error(307, "the console needs https").with("Location", "https://" + host + "/");
         }
-        admission.checkVisitor(request);
         return new HttpAnswer(HttpAnswer.OK, file.type(), file.content(), Map.of("Content-Security-Policy", POLICY));
     }
 
