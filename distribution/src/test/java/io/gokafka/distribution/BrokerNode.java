@@ -32,6 +32,7 @@ public final class BrokerNode {
     private final int http;
     private final int kafka;
     private final List<String> settings;
+    private Map<String, String> environment = ENVIRONMENT;
     private @Nullable SmallDisk disk;
     private @Nullable Process process;
 
@@ -50,6 +51,11 @@ public final class BrokerNode {
         SmallDisk small = new SmallDisk(Files.createDirectories(directory.resolve(id)), mebibytes, () -> process);
         disk = small;
         return small;
+    }
+
+    /** From the next start on, the broker has the launcher's own heap and compilers, as a test that measures needs. */
+    public void useLaunchersOptions() {
+        environment = Map.of();
     }
 
     public String id() {
@@ -93,7 +99,7 @@ public final class BrokerNode {
         }
         settings.forEach(s -> args.addAll(List.of("--set", s)));
         args.addAll(List.of(more));
-        ProcessBuilder builder = Image.built().builder(directory, ENVIRONMENT, args.toArray(String[]::new));
+        ProcessBuilder builder = Image.built().builder(directory, environment, args.toArray(String[]::new));
         if (disk != null) {
             builder.command(disk.wrap(builder.command()));
         }

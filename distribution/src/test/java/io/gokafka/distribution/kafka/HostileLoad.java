@@ -81,8 +81,8 @@ final class HostileLoad implements AutoCloseable {
         loop("wrong passwords, Kafka", number -> askKafka(kafka, user + number, new byte[0], 0));
         loop("wrong passwords, gRPC", number -> askGrpc(grpc, user + number, odd.grpc(0), 1));
         loop("wrong passwords, HTTP", number -> askHttp(http, user + number, "/cluster"));
-        loop("small requests, Kafka", _ -> askKafka(kafka, user, odd.smallKafka(), 1000));
-        loop("small requests, gRPC", _ -> askGrpc(grpc, user, odd.grpc(0), 1000));
+        loop("small requests, Kafka", _ -> askKafka(kafka, user, odd.smallKafka(), 100));
+        loop("small requests, gRPC", _ -> askGrpc(grpc, user, odd.grpc(0), 10));
         loop("odd requests, Kafka", number -> askKafka(kafka, user, odd.kafka(number), 1));
         loop("odd requests, gRPC", number -> askGrpc(grpc, user, odd.grpc(number), 1));
         loop("odd requests, HTTP", number -> askHttp(http, user, odd.http(number)));

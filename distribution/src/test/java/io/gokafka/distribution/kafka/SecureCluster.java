@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
@@ -72,6 +73,11 @@ final class SecureCluster implements AutoCloseable {
     }
 
     SecureCluster() throws Exception {
+        this(_ -> {});
+    }
+
+    /** @param prepare gets each broker before the broker starts */
+    SecureCluster(Consumer<BrokerNode> prepare) throws Exception {
         directory = Files.createTempDirectory("gokafka-secure-it");
         folder = directory.resolve("secure");
         gokafka("secure", "init");
@@ -86,7 +92,7 @@ final class SecureCluster implements AutoCloseable {
         brokers.logInWith(properties());
         boolean started = false;
         try {
-            start();
+            start(prepare);
             started = true;
         } finally {
             if (!started) {
@@ -95,12 +101,15 @@ final class SecureCluster implements AutoCloseable {
         }
     }
 
-    private void start() throws IOException {
+    private void start(Consumer<BrokerNode> prepare) throws IOException {
         BrokerNode first = brokers.add();
+        BrokerNode second = brokers.add();
+        BrokerNode third = brokers.add();
+        brokers.nodes().forEach(prepare);
         first.start("--config", "secure/broker.properties");
         brokers.awaitReady(first);
-        brokers.add().start("--config", "secure/broker.properties", "--join-addr", first.grpc());
-        brokers.add().start("--config", "secure/broker.properties", "--join-addr", first.http());
+        second.start("--config", "secure/broker.properties", "--join-addr", first.grpc());
+        third.start("--config", "secure/broker.properties", "--join-addr", first.http());
         brokers.nodes().forEach(brokers::awaitReady);
         brokers.awaitVoters(3);
     }

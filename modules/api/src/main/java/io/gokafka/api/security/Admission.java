@@ -177,13 +177,13 @@ public final class Admission {
         });
     }
 
-    /** A handshake that has begun does not queue again behind the first messages of a flood. */
+    /** A handshake that has begun does not queue again behind the first messages of a flood, at whichever port. */
     private List<?> nextSource(int mostTasks) {
         int tasks = handshakeTasks.incrementAndGet();
         if (tasks > mostTasks) {
             expel("its TLS handshake has more than " + mostTasks + " steps");
         }
-        return List.of(guard.limits().name(), network, tasks == 1);
+        return List.of(tasks == 1, guard.limits().name(), network);
     }
 
     /** Notes that the TLS handshake is complete. A flood of unfinished handshakes then does not evict this connection. */
@@ -216,7 +216,7 @@ public final class Admission {
     }
 
     /**
-     * Takes a turn for a request of a user {@linkplain #isWithoutRights without rights}. Such a user gets 250 small requests a second, and 2
+     * Takes a turn for a request of a user {@linkplain #isWithoutRights without rights}. Such a user gets 100 small requests a second, and 1
      * MB of large requests, on all its connections to this port together.
      *
      * @param bytes the size of the request
@@ -228,7 +228,7 @@ public final class Admission {
     }
 
     /**
-     * Measures the work for a request of a user without rights. The user's next requests wait ten times as long as that work takes.
+     * Measures the work for a request of a user without rights. The user's next requests wait fifty times as long as that work takes.
      *
      * @return what to run once when the request is answered
      */
@@ -259,7 +259,10 @@ public final class Admission {
     }
 
     void advanceTo(Stage next) {
-        stage.updateAndGet(now -> now.compareTo(next) < 0 ? next : now);
+        Stage before = Objects.requireNonNull(stage.getAndUpdate(now -> now.compareTo(next) < 0 ? next : now));
+        if (before.compareTo(next) < 0 && isStranger()) {
+            guard.advanced(this);
+        }
     }
 
     Stage stage() {

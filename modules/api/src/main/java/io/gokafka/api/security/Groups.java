@@ -1,10 +1,13 @@
 package io.gokafka.api.security;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedSet;
 
 /** Members in groups, each group in the order of arrival. Not safe for use by several threads. */
@@ -40,8 +43,17 @@ final class Groups<K, M> {
 
     /** The group with the most members. Of equal groups, the one whose first member is first in the order. There must be a group. */
     SequencedSet<M> largest(Comparator<M> order) {
+        return largest(groups.values(), order);
+    }
+
+    /** The same among the groups of some keys. One of the keys must have a group. */
+    SequencedSet<M> largestOf(List<K> keys, Comparator<M> order) {
+        return largest(keys.stream().map(groups::get).filter(Objects::nonNull).toList(), order);
+    }
+
+    private SequencedSet<M> largest(Collection<SequencedSet<M>> some, Comparator<M> order) {
         return Collections.max(
-                groups.values(),
+                some,
                 Comparator.<SequencedSet<M>>comparingInt(SequencedSet::size)
                         .thenComparing(SequencedSet::getFirst, order.reversed()));
     }

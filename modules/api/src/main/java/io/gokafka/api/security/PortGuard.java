@@ -202,6 +202,10 @@ public final class PortGuard {
         return evict(newest, full + ", and user '" + userOf.get(newest) + "' has the most of them");
     }
 
+    synchronized void advanced(Admission stranger) {
+        strangers.advanced(stranger);
+    }
+
     void sentMuch(Admission stranger, long bytes) {
         List<Eviction> evictions = new ArrayList<>();
         synchronized (this) {

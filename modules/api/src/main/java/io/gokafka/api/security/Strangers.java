@@ -3,28 +3,48 @@ package io.gokafka.api.security;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SequencedSet;
+import java.util.SequencedMap;
 
 /** The connections of one port that have not logged in, and the choice of the one to evict. Not safe for use by several threads. */
 final class Strangers {
-    private final SequencedSet<Admission> all = new LinkedHashSet<>(); // the oldest first
+    private static final List<Admission.Stage> STAGES = List.of(Admission.Stage.values());
+
+    private record Place(String network, Admission.Stage stage) {}
+
+    private final SequencedMap<Admission, Place> all = new LinkedHashMap<>(); // the oldest first
     private final Groups<String, Admission> byNetwork = new Groups<>();
+    private final Groups<Place, Admission> byPlace = new Groups<>();
     private final Groups<String, Admission> large = new Groups<>();
     private final Map<Admission, Long> beyondUsual = new HashMap<>();
     private long largeBytes;
 
     void add(Admission stranger) {
-        all.add(stranger);
         byNetwork.add(stranger.network(), stranger);
+        place(stranger);
+    }
+
+    /** Notes that a stranger has reached another stage. */
+    void advanced(Admission stranger) {
+        Place before = all.get(stranger);
+        if (before != null) {
+            byPlace.remove(before, stranger);
+            place(stranger);
+        }
+    }
+
+    private void place(Admission stranger) {
+        Place place = new Place(stranger.network(), stranger.stage());
+        all.put(stranger, place);
+        byPlace.add(place, stranger);
     }
 
     /** Notes that a stranger has sent further bytes beyond what a usual login needs. */
     void addLarge(Admission stranger, long bytes) {
-        if (all.contains(stranger)) {
+        if (all.containsKey(stranger)) {
             if (!beyondUsual.containsKey(stranger)) {
                 large.add(stranger.network(), stranger);
             }
@@ -34,7 +54,11 @@ final class Strangers {
     }
 
     void remove(Admission stranger) {
-        all.remove(stranger);
+        Place place = all.remove(stranger);
+        if (place == null) {
+            return;
+        }
+        byPlace.remove(place, stranger);
         byNetwork.remove(stranger.network(), stranger);
         large.remove(stranger.network(), stranger);
         largeBytes -= Objects.requireNonNullElse(beyondUsual.remove(stranger), 0L);
@@ -49,13 +73,13 @@ final class Strangers {
     }
 
     /**
-     * The oldest stranger of the most crowded stage of the most crowded network. A flood stops at one stage, and an honest client passes
-     * that stage quickly. So the flood evicts its own connections, even when the honest client has the same address.
+     * The stranger that has stayed longest in the most crowded stage of the most crowded network. A flood stops at one stage, and an honest
+     * client passes that stage quickly. So the flood evicts its own connections, even when the honest client has the same address.
      */
     Admission toEvict() {
-        Groups<Admission.Stage, Admission> byStage = new Groups<>();
-        byNetwork.largest(byAge()).forEach(stranger -> byStage.add(stranger.stage(), stranger));
-        return byStage.largest(byAge()).getFirst();
+        String network = byNetwork.largest(byAge()).getFirst().network();
+        List<Place> places = STAGES.stream().map(stage -> new Place(network, stage)).toList();
+        return byPlace.largestOf(places, byAge()).getFirst();
     }
 
     /** The same among the strangers that have sent much. */
@@ -66,7 +90,7 @@ final class Strangers {
     /** The strangers that were accepted at this time or earlier. */
     List<Admission> acceptedUntil(long nanos) {
         List<Admission> old = new ArrayList<>();
-        for (Admission stranger : all) {
+        for (Admission stranger : all.keySet()) {
             if (stranger.acceptedNanos() - nanos > 0) {
                 break;
             }

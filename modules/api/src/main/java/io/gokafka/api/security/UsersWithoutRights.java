@@ -17,17 +17,20 @@ final class UsersWithoutRights {
 
     static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
-    /** 250 requests a second. */
-    private static final long NANOS_PER_REQUEST = 4_000_000;
+    /** 100 requests a second. */
+    private static final long NANOS_PER_REQUEST = 10_000_000;
 
-    /** 2 MB a second. */
-    private static final long NANOS_PER_BYTE = 500;
+    /** 1 MB a second. */
+    private static final long NANOS_PER_BYTE = 1000;
 
-    /** A user waits this many times as long as the broker has worked for the user. */
-    private static final int WAIT_PER_WORK = 10;
+    /** A user waits this many times as long as the broker has worked for the user. So each queue takes 2 % of a processor. */
+    private static final int WAIT_PER_WORK = 50;
+
+    /** A small request is slow only by chance, as in a new JVM. A few such answers must make nobody wait. */
+    private static final long SMALL_CHARGE_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** A user who has been quiet may use the allowance of this time at once. */
-    private static final long BURST_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long BURST_NANOS = Duration.ofSeconds(8).toNanos();
 
     private static final int SMALL_BYTES = 4 << 10;
 
@@ -51,9 +54,11 @@ final class UsersWithoutRights {
         return OptionalLong.of(wait);
     }
 
-    /** Spends the allowance for the time that a request has taken. One slow answer, as of a new JVM, makes nobody wait. */
+    /** Spends the allowance for the time that a request has taken. */
     synchronized void charge(String user, long bytes, long workNanos, long now) {
-        spend(new Queue(user, bytes <= SMALL_BYTES), Math.min(BURST_NANOS, workNanos * WAIT_PER_WORK), now);
+        Queue queue = new Queue(user, bytes <= SMALL_BYTES);
+        long most = queue.isSmall() ? SMALL_CHARGE_NANOS : BURST_NANOS;
+        spend(queue, Math.min(most, workNanos * WAIT_PER_WORK), now);
     }
 
     private void spend(Queue queue, long nanos, long now) {

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PortGuardTest {
@@ -103,22 +104,33 @@ class PortGuardTest {
     @Test
     void userWithoutRightsWaitsAfterABurstAndIsClosedAfterAFlood() {
         Admission flood = withoutRights("flood");
-        assertEquals(Duration.ZERO, flood.reserve(8_000_000));
-        assertEquals(Duration.ofMillis(2004), flood.reserve(20_000_000));
+        assertEquals(Duration.ZERO, flood.reserve(10_000_000));
+        assertEquals(Duration.ofMillis(2010), flood.reserve(20_000_000));
         assertEquals(Duration.ZERO, flood.reserve(100), "a small request does not wait for large ones");
         assertThrows(RequestException.class, () -> flood.reserve(1_000_000));
         assertEquals(List.of("flood"), closed);
-        nanos += Duration.ofSeconds(15).toNanos();
+        nanos += Duration.ofSeconds(25).toNanos();
         assertEquals(Duration.ZERO, withoutRights("later").reserve(1_000_000));
     }
 
     @Test
     void userWithoutRightsPaysForTheWorkOfASmallRequest() {
         Admission connection = withoutRights("costly");
-        List<Runnable> answered = List.of(connection.beginWork(100), connection.beginWork(100));
-        nanos += Duration.ofMillis(150).toNanos();
+        List<Runnable> answered = 
+                Stream.generate(() -> connection.beginWork(100)).limit(9).toList();
+        nanos += Duration.ofMillis(20).toNanos();
         answered.forEach(Runnable::run);
         assertEquals(Duration.ofSeconds(1), connection.reserve(100));
+    }
+
+    @Test
+    void slowAnswersDelayLargeRequestsMoreThanSmallOnes() {
+        Admission connection = withoutRights("slow");
+        List<Runnable> answered = Stream.of(100, 100, 5000, 5000).map(connection::beginWork).toList();
+        nanos += Duration.ofSeconds(1).toNanos();
+        answered.forEach(Runnable::run);
+        assertEquals(Duration.ZERO, connection.reserve(100));
+        assertEquals(Duration.ofSeconds(8), connection.reserve(5000));
     }
 
     private static InetSocketAddress at(String address) {
