@@ -78,7 +78,8 @@ final class Strangers {
      */
     Admission toEvict() {
         String network = byNetwork.largest(byAge()).getFirst().network();
-        List<Place> places = STAGES.stream().map(stage -> new Place(network, stage)).toList();
+        List<Place> places =
+                STAGES.stream().map(stage -> new Place(network, stage)).toList();
         return byPlace.largestOf(places, byAge()).getFirst();
     }
 

@@ -116,7 +116,7 @@ class PortGuardTest {
     @Test
     void userWithoutRightsPaysForTheWorkOfASmallRequest() {
         Admission connection = withoutRights("costly");
-        List<Runnable> answered = 
+        List<Runnable> answered =
                 Stream.generate(() -> connection.beginWork(100)).limit(9).toList();
         nanos += Duration.ofMillis(20).toNanos();
         answered.forEach(Runnable::run);
@@ -126,7 +126,8 @@ class PortGuardTest {
     @Test
     void slowAnswersDelayLargeRequestsMoreThanSmallOnes() {
         Admission connection = withoutRights("slow");
-        List<Runnable> answered = Stream.of(100, 100, 5000, 5000).map(connection::beginWork).toList();
+        List<Runnable> answered =
+                Stream.of(100, 100, 5000, 5000).map(connection::beginWork).toList();
         nanos += Duration.ofSeconds(1).toNanos();
         answered.forEach(Runnable::run);
         assertEquals(Duration.ZERO, connection.reserve(100));

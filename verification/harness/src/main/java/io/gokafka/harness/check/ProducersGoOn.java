@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *       fault: a clock that jumps ends the transaction early, and a delayed {@code InitProducerId} fences the producer.
  *   <li>A transactional producer may fail to abort a transaction of which a fault has kept every record out. The coordinator may never have
  *       opened that transaction, and librdkafka takes Kafka's answer {@code INVALID_TXN_STATE} for fatal (librdkafka #4849).
+ *   <li>A transactional producer may be refused for the gap that a given-up record has left in its sequence numbers. Before version 2.3,
+ *       librdkafka takes that {@code OUT_OF_ORDER_SEQUENCE_NUMBER} for fatal (librdkafka #4438).
  *   <li>A transactional producer has no other fatal error.
  * </ul>
  */
@@ -57,7 +59,8 @@ final class ProducersGoOn implements Rule {
         /** When it took its transactional id over, and when its transactions began. Empty without transactions. */
         final NavigableSet<Long> beginnings = new TreeSet<>();
 
-        @Nullable Sent lastSent;
+        @Nullable
+        Sent lastSent;
 
         /** Whether it has given up a record in this epoch, for a reason that a fault or a time-out explains. */
         boolean hasGap;
@@ -115,10 +118,16 @@ final class ProducersGoOn implements Rule {
     }
 
     private static boolean isExplained(Fatal error, Producer producer, Disturbances faults) {
-        boolean mayBeUnopened = !producer.beginnings.isEmpty() && producer.hasGivenUp && !producer.hasStored;
-        return error.fenced()
-                ? mayBeFenced(producer, error, faults)
-                : mayBeUnopened && error.reason().startsWith("INVALID_TXN_STATE");
+        if (producer.beginnings.isEmpty()) {
+            return false;
+        }
+        if (error.fenced()) {
+            return mayBeFenced(producer, error, faults);
+        }
+        if (error.reason().startsWith("OUT_OF_ORDER_SEQUENCE_NUMBER")) {
+            return producer.hasGap;
+        }
+        return error.reason().startsWith("INVALID_TXN_STATE") && producer.hasGivenUp && !producer.hasStored;
     }
 
     private static void checkRaised(Producer producer, Event event, Disturbances faults, Findings findings) {

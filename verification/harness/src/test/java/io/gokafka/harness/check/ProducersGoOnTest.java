@@ -102,6 +102,23 @@ class ProducersGoOnTest {
     }
 
     @Test
+    void gapOfAnEarlierTransactionExplainsARefusedSequence() {
+        story.takesOver(1).begins(1).fault(true).givesUp(1, T0).aborts(1);
+        story.begins(1).failsForItsSequence(1).holds();
+    }
+
+    @Test
+    void refusedSequenceWithoutAGapIsFound() {
+        story.takesOver(1).begins(1).fault(true).failsForItsSequence(1).breaks("producersGoOn");
+    }
+
+    @Test
+    void raisedEpochClosesTheGap() {
+        story.takesOver(1).begins(1).fault(true).givesUp(1, T0).aborts(1).raisesEpoch(1);
+        story.begins(1).failsForItsSequence(1).breaks("producersGoOn");
+    }
+
+    @Test
     void noFaultExplainsAnotherFatalErrorThanFencing() {
         story.takesOver(1)
                 .begins(1)

@@ -79,6 +79,10 @@ final class TransactionStory {
         return add(new Event.Fatal(tick(), name(client), fenced, fenced ? "_FENCED" : "INVALID_TXN_STATE"));
     }
 
+    TransactionStory failsForItsSequence(int client) {
+        return add(new Event.Fatal(tick(), name(client), false, "OUT_OF_ORDER_SEQUENCE_NUMBER"));
+    }
+
     TransactionStory takesOver(int client) {
         return add(new TookOver(tick(), name(client), "id"));
     }
