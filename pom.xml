@@ -89,6 +89,8 @@
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <moditect-plugin.version>1.3.0.Final</moditect-plugin.version>
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit.version>1.2.3</pitest-junit.version>
     <protobuf-plugin.version>5.1.11</protobuf-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <source-plugin.version>3.4.0</source-plugin.version>
@@ -521,6 +523,40 @@
       <properties>
         <excludedGroups/>
       </properties>
+    </profile>
+
+    <!-- -Pmutations: PIT changes the classes of -DtargetClasses, and reports the changes that no test notices. See docs/testing.md. -->
+    <profile>
+      <id>mutations</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit.version}</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <outputFormats>HTML,CSV</outputFormats>
+            </configuration>
+            <executions>
+              <execution>
+                <id>mutations</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- -Dimage.only: the image as soon as possible, without tests and checks. -->

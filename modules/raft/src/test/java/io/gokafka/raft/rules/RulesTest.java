@@ -55,6 +55,12 @@ class RulesTest {
     }
 
     @Test
+    void replicaThatIsLeavingStandsLastInItsView() {
+        assertEquals(List.of(A, C, D), GroupView.members(ABC, D, Set.of(A, C, D)::contains));
+        assertEquals(List.of(A, C), GroupView.members(ABC, A, Set.of(A, C, D)::contains));
+    }
+
+    @Test
     void logsAreComparedByTermFirst() {
         assertTrue(new LogEnd(2, 1).compareTo(new LogEnd(1, 9)) > 0);
         assertTrue(new LogEnd(2, 3).compareTo(new LogEnd(2, 2)) > 0);
