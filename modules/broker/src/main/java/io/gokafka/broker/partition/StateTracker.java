@@ -4,7 +4,6 @@ import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.record.BatchHeader;
 import io.gokafka.api.record.CompactionMark;
-import io.gokafka.api.record.LogStart;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.AbortedTransaction;
 import io.gokafka.api.storage.EntryRun;
@@ -26,37 +25,28 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a {@link PartitionState} in step with a log, and saves it now and then: so that a start need not read the whole log, and the log
- * can begin later.
+ * Keeps a {@link PartitionState} in step with a log. The state has every appended entry, committed or not. After a truncation the state is rebuilt
+ * from the last snapshot and the log. {@link CommittedPositions} holds what must wait for a commit, and {@link SnapshotSchedule} saves the state.
  *
- * <p>A saved state must be that of a committed prefix, while this one runs ahead with what is appended: so an image is taken at an
- * append and saved once that entry is committed.
- *
- * <p>Threading: called by the thread that changes the log, and by the group's thread; they are told apart by the lock.
+ * <p>Threading: called by the thread that changes the log, and by the Raft group's thread. This object's lock guards the state and both helpers.
  */
 final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogView {
-    private static final long SAVE_AFTER_BYTES = 64L << 20;
     private static final int SCAN_BYTES = 1 << 20;
 
     /** Replaced when all is read again, never emptied: others look into its tables without the lock. */
     private PartitionState state;
 
-    private final CommittedMark<Long> logStart = new CommittedMark<>(0L, Math::max);
-    private final CommittedMark<CompactionMark> compaction =
-            new CommittedMark<>(CompactionHistory.NONE.mark(), CompactionMark::after);
-    private final StableOffset stable = new StableOffset();
+    private final CommittedPositions positions = new CommittedPositions();
     private final CommittedBytes committedBytes = new CommittedBytes();
     private final PartitionLog log;
     private final SnapshotStore snapshots;
     private final InstantSource clock;
     private final SnapshotSaver saver;
+    private final SnapshotSchedule schedule;
     private final TableBudget.Share budget;
     private volatile long compactedAwayBelow;
     private long seenIndex;
     private long commitIndex;
-    private long bytesSinceImage;
-    private boolean saveWanted;
-    private @Nullable Image image;
     private @Nullable Runnable afterNextAppend;
     private boolean stale;
 
@@ -86,40 +76,35 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         this.clock = clock;
         this.state = new PartitionState(clock);
         this.saver = saver;
+        this.schedule = new SnapshotSchedule(saver);
         rebuild();
     }
 
     /** The producers, in step with everything appended. */
     synchronized ProducerTable producers() {
-        if (stale) {
-            rebuild();
-        }
-        return state.producers();
+        return current().producers();
     }
 
     /** The first offset that clients see; what the log has before it is no more than the rest of a batch, or about to go. */
     @Override
     public long logStart() {
-        return Math.max(logStart.get(), log.bounds().startOffset());
+        return Math.max(positions.logStart(), log.bounds().startOffset());
     }
 
     /** {@inheritDoc} It is not below the log's start, which may pass an open transaction. */
     @Override
     public long stableOffset(long highWatermark) {
-        return Math.max(logStart(), stable.within(highWatermark));
+        return Math.max(logStart(), positions.stableOffset(highWatermark));
     }
 
     /** Whether there may be an open transaction; cheap. */
     boolean hasOpenTransaction() {
-        return stable.isHeldBack();
+        return positions.hasOpenTransaction();
     }
 
     /** The transactions, in step with everything appended. */
     synchronized TransactionTable transactions() {
-        if (stale) {
-            rebuild();
-        }
-        return state.transactions();
+        return current().transactions();
     }
 
     @Override
@@ -178,20 +163,17 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
 
     /** Up to where the log is to be compacted. */
     CompactionMark compactionMark() {
-        return compaction.get();
+        return positions.compactionMark();
     }
 
     @Override
     public long compactedTo() {
-        return compaction.get().upTo();
+        return positions.compactionMark().upTo();
     }
 
     /** What is to be compacted, in step with everything appended. */
     synchronized CompactionHistory compactionHistory() {
-        if (stale) {
-            rebuild();
-        }
-        return state.compaction();
+        return current().compaction();
     }
 
     /** How much is committed: see {@link CommittedBytes}. */
@@ -225,9 +207,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
             afterNextAppend = null;
             once.run();
         }
-        if (saveWanted || (bytesSinceImage >= SAVE_AFTER_BYTES && image == null)) {
-            takeImage(after.lastIndex());
-        }
+        schedule.afterAppend(after.lastIndex(), state);
     }
 
     /** Has something done once, on the thread that appends. It must not block. */
@@ -238,8 +218,8 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     @Override
     public synchronized void onRewrite() {
         stale = true;
-        image = null;
-        forgetPending();
+        schedule.dropUncommitted();
+        positions.forgetUncommitted();
         committedBytes.rewritten();
     }
 
@@ -252,26 +232,19 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     public synchronized void onCommit(long index, long highWatermark) {
         commitIndex = index;
         committedBytes.committed(highWatermark);
-        logStartCommitted(index);
-        compaction.committed(index);
-        if (stable.committed(index)) {
-            stable.update(state.transactions().firstOpenOffset());
-        }
-        Image taken = image;
-        if (taken != null && taken.index() <= index) {
-            image = null;
-            saver.later(taken);
-        }
+        positions.committed(index, state.transactions());
+        countTables();
+        schedule.committed(index);
     }
 
     @Override
     public synchronized void onSnapshot(Snapshot snapshot) {
         stale = true;
-        image = null;
+        schedule.dropUncommitted();
         PartitionState given = new PartitionState(clock);
         given.restore(snapshot.state());
-        restored(given);
-        stable.update(given.transactions().firstOpenOffset());
+        positions.restored(given);
+        positions.updateStableOffset(given.transactions());
     }
 
     @Override
@@ -287,10 +260,10 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
 
     /** Saves the state soon, for the snapshot is too old for what the log may drop; with the next append when one is underway. */
     synchronized void saveSoon() {
-        saveWanted = true;
         if (isAllCommitted(commitIndex)) {
-            saveWanted = false;
-            saver.later(new Image(seenIndex, state.image()));
+            schedule.saveCommitted(seenIndex, state);
+        } else {
+            schedule.want();
         }
     }
 
@@ -322,59 +295,24 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         }
         boolean ofTransaction = batch.isTransactional();
         if (ofTransaction && batch.isControl()) {
-            noteEnd(index, batch);
+            positions.markerAppended(index, batch, state.transactions());
         }
         state.apply(batch);
         if ((ofTransaction || !batch.takesOffsets()) && !rebuilding) { // a mark of compaction may end transactions too
-            stable.update(state.transactions().firstOpenOffset());
+            positions.updateStableOffset(state.transactions());
         }
-        if (!batch.takesOffsets()) {
-            noteOwn(index, batch);
+        if (!batch.takesOffsets() && positions.controlAppended(index, batch)) {
+            schedule.want(); // records are removed only once a snapshot knows of the batch
         }
         seenIndex = index;
-        bytesSinceImage += batch.sizeInBytes();
+        schedule.applied(batch.sizeInBytes());
     }
 
-    /** Until the marker is committed, the transaction counts as open. */
-    private void noteEnd(long index, RecordBatch marker) {
-        state.transactions().open(marker.producerId()).ifPresent(open -> stable.ending(index, open.firstOffset()));
-    }
-
-    /** What an entry without offsets says of the log waits for a snapshot that knows of it: nothing is removed before. */
-    private void noteOwn(long index, RecordBatch batch) {
-        LogStart.of(batch).ifPresent(start -> {
-            logStart.appended(index, start.offset());
-            saveWanted = true;
-        });
-        CompactionMark.of(batch).ifPresent(mark -> {
-            compaction.appended(index, mark);
-            saveWanted = true;
-        });
-    }
-
-    /** The next rebuild finds those that are still there. */
-    private void forgetPending() {
-        logStart.forgetPending();
-        compaction.forgetPending();
-        stable.forgetPending();
-    }
-
-    /** Aborted transactions without records are forgotten after the start has moved: see {@link PartitionReader#aborted}. */
-    private void logStartCommitted(long index) {
-        logStart.committed(index);
-        state.transactions().startsAt(logStart.get());
-        countTables();
-    }
-
-    private void restored(PartitionState from) {
-        logStart.restored(from.logStart());
-        compaction.restored(from.compaction().mark());
-    }
-
-    private void takeImage(long index) {
-        image = new Image(index, state.image());
-        bytesSinceImage = 0;
-        saveWanted = false;
+    private PartitionState current() {
+        if (stale) {
+            rebuild();
+        }
+        return state;
     }
 
     /** Reads what the log has after the snapshot. A snapshot that is ahead of the log covers all of it. */
@@ -383,19 +321,18 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         Optional<Snapshot> snapshot = snapshots.load();
         state = new PartitionState(clock);
         state.restore(snapshot.map(Snapshot::state).orElse(new byte[0]));
-        forgetPending();
-        restored(state);
+        positions.forgetUncommitted();
+        positions.restored(state);
         LogBounds bounds = log.bounds();
         seenIndex =
                 Math.max(bounds.firstIndex() - 1, snapshot.map(Snapshot::index).orElse(0L));
-        bytesSinceImage = 0;
+        schedule.restored();
         while (seenIndex < bounds.lastIndex()) {
             scan(bounds.lastIndex());
         }
-        logStartCommitted(commitIndex);
-        compaction.committed(commitIndex);
-        stable.committed(commitIndex);
-        stable.update(state.transactions().firstOpenOffset());
+        positions.committed(commitIndex, state.transactions());
+        positions.updateStableOffset(state.transactions());
+        countTables();
         rebuilding = false;
         stale = false;
     }

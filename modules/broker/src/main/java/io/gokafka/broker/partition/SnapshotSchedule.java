@@ -1,0 +1,69 @@
+package io.gokafka.broker.partition;
+
+import io.gokafka.broker.partition.SnapshotSaver.Image;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the state of a partition is saved. A snapshot spares the next start reading the whole log, and lets the log begin later.
+ *
+ * <p>A snapshot must hold committed entries only, while the state runs ahead with what is appended. So an image is taken after an append, and is
+ * saved once that append is committed.
+ *
+ * <p>Threading: for one thread at a time.
+ */
+final class SnapshotSchedule {
+    private static final long SAVE_AFTER_BYTES = 64L << 20;
+
+    private final SnapshotSaver saver;
+    private long bytesSinceImage;
+    private boolean wanted;
+    private @Nullable Image uncommitted;
+
+    SnapshotSchedule(SnapshotSaver saver) {
+        this.saver = saver;
+    }
+
+    /** A batch of this size was applied to the state. */
+    void applied(int bytes) {
+        bytesSinceImage += bytes;
+    }
+
+    /** Asks for an image after the next append, however few bytes were appended. */
+    void want() {
+        wanted = true;
+    }
+
+    /** Takes an image if one is due. The state has all entries up to the index. */
+    void afterAppend(long index, PartitionState state) {
+        if (wanted || (bytesSinceImage >= SAVE_AFTER_BYTES && uncommitted == null)) {
+            uncommitted = new Image(index, state.image());
+            bytesSinceImage = 0;
+            wanted = false;
+        }
+    }
+
+    /** Entries up to the index are committed: saves the image that has waited for them, in the background. */
+    void committed(long index) {
+        Image taken = uncommitted;
+        if (taken != null && taken.index() <= index) {
+            uncommitted = null;
+            saver.later(taken);
+        }
+    }
+
+    /** Saves a state whose entries, up to the index, are all committed; in the background. */
+    void saveCommitted(long index, PartitionState state) {
+        wanted = false;
+        saver.later(new Image(index, state.image()));
+    }
+
+    /** The log was truncated or replaced: the image that waits may hold entries that are gone. */
+    void dropUncommitted() {
+        uncommitted = null;
+    }
+
+    /** The state was restored from the last snapshot: bytes count from there. */
+    void restored() {
+        bytesSinceImage = 0;
+    }
+}
