@@ -2,14 +2,13 @@ package io.gokafka.broker.coordinator;
 
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.IndexedImage;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The topics of the cluster, and the settings of groups, as this broker knows them, for group coordinators.
+ * The topics in this broker's copy of the cluster's metadata.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -53,11 +52,6 @@ public final class ImageTopics implements TopicView {
             named = last;
         }
         return last.names;
-    }
-
-    @Override
-    public Map<String, String> configsOf(String group) {
-        return images.get().image().groupConfigs().getOrDefault(group, Map.of());
     }
 
     private record Named(ClusterImage image, Set<String> names) {}

@@ -1,16 +1,14 @@
 package io.gokafka.broker.coordinator;
 
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * What a coordinator knows of the cluster's topics, and of the settings of groups.
+ * What a coordinator knows of the cluster's topics. The view may lag behind the cluster, but {@link CoordinatorRuntime#tick} waits until the view is
+ * as new as the broker's start.
  *
- * <p>Threading: called by several threads, some of them a state machine's own: it must not block. The caller of the
- * coordinator makes sure that the view has caught up with the cluster's metadata before the coordinator is used; a
- * topic that is missing in a view that lags is taken away from the groups that read it, until it appears.
+ * <p>Threading: called by several threads, among them the threads of state machines. No method may block.
  */
 public interface TopicView {
     /** How many partitions the topic has; empty when there is no such topic. */
@@ -24,9 +22,4 @@ public interface TopicView {
 
     /** The names of all topics; the very same object as long as no topic has changed, so that asking is cheap. */
     Set<String> names();
-
-    /** The settings that a group has of its own. */
-    default Map<String, String> configsOf(String group) {
-        return Map.of();
-    }
 }

@@ -101,6 +101,9 @@ public final class BrokerWorld implements AutoCloseable {
     /** What transports see. */
     public final RequestRouter router = new RequestRouter();
 
+    /** What a test needs to install a feature of its own. */
+    public final KernelServices kernel;
+
     /** The internal topics of groups and transactions. */
     public final InternalTopics internalTopics;
 
@@ -137,7 +140,7 @@ public final class BrokerWorld implements AutoCloseable {
         metadata.heardOf(
                 Await.result(metadata.join(new JoinCluster(SELF, UUID.randomUUID(), endpoints, Optional.empty()))));
         ClusterDirectory directory = new ClusterDirectory(SELF, "cluster", metadata, hosted, consensus);
-        KernelServices kernel = KernelServices.of(
+        kernel = KernelServices.of(
                 "test",
                 directory,
                 peers,
@@ -161,6 +164,7 @@ public final class BrokerWorld implements AutoCloseable {
         // A runtime has no state: this one finds the coordinators that the feature's runtime has opened.
         GroupServices groupServices = new GroupServices(
                 GroupSettings.from(SETTINGS),
+                _ -> Map.of(),
                 new ImageTopics(metadata::latest),
                 clock,
                 () -> metadata.image().level(),

@@ -11,6 +11,8 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorResult;
+import io.gokafka.broker.coordinator.Decider;
 import io.gokafka.broker.feature.group.classic.ClassicDescription;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.classic.ClassicLimits;
@@ -35,7 +37,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -55,6 +56,7 @@ final class ClassicCoordinator {
     private static final int MAX_GROUPS = 100_000;
 
     private final StateOperations<GroupsState> operations;
+    private final Decider<GroupsState> decider;
     private final int maxGroups;
     private final LiveGroups groups;
     private final Waiters waiters = new Waiters();
@@ -74,6 +76,7 @@ final class ClassicCoordinator {
             CoordinatorClock clock,
             Supplier<String> uniqueness) {
         this.operations = operations;
+        this.decider = new Decider<>(operations);
         this.maxGroups = settings.bounds().groups();
         this.groups = new LiveGroups(new ClassicRules(
                 settings.classic(), settings.maxMembers(), new Times(clock.nanos(), clock::millis), uniqueness));
@@ -204,51 +207,41 @@ final class ClassicCoordinator {
         return groups.size();
     }
 
-    /** One decision about a classic group: what it does on the state's thread, and what follows. */
-    @SuppressWarnings("FutureReturnValueIgnored") // what is answered may be a future, which follow composes
+    /** A request to a classic group, or its tick. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the result hands the future on
     final class Attempt<R> {
         private final String name;
         private final BiFunction<GroupsState, LiveGroup, CompletableFuture<R>> step;
-        private final AtomicBoolean stores = new AtomicBoolean();
 
         private Attempt(String name, BiFunction<GroupsState, LiveGroup, CompletableFuture<R>> step) {
             this.name = name;
             this.step = step;
         }
 
-        /** On the state's thread, for a group that is a classic one, or none yet. */
-        Decision<CompletableFuture<R>> decide(GroupsState state) {
+        /** On the state's thread, in a decision about a group that is classic or does not exist yet. */
+        CoordinatorResult<R> result(GroupsState state) {
             LiveGroup live = open(state.group(name));
             try {
                 CompletableFuture<R> answer = waiters.add(step.apply(state, live));
                 Optional<ClassicGeneration> change = live.toStore();
-                stores.set(change.isPresent());
-                return new Decision<>(records(name, change), answer);
+                CoordinatorResult<R> result = CoordinatorResult.deferred(records(name, change), () -> answer);
+                return change.isPresent()
+                        ? result.whenSettled(failure -> settle(name, failure.map(ClassicCoordinator::refusal)))
+                        : result;
             } finally {
                 groups.close(live);
             }
         }
 
-        /** Decides on its own; fails when the group is no classic one by then. */
+        /** Makes a decision of its own; fails when the group has changed to the consumer protocol by then. */
         CompletableFuture<R> decide() {
-            return follow(operations.decide(name, state -> {
+            return decider.decide(name, state -> {
                 if (!state.group(name).members().isEmpty()) {
                     throw new RequestException(
                             ErrorCode.REBALANCE_IN_PROGRESS, "group " + name + " has just changed: join again");
                 }
-                return decide(state);
-            }));
-        }
-
-        /** Settles what was to be stored; nothing when this attempt has not decided. */
-        <A> CompletableFuture<A> follow(CompletableFuture<CompletableFuture<A>> committed) {
-            return committed
-                    .whenComplete((answer, failure) -> {
-                        if (stores.get()) {
-                            settle(name, Optional.ofNullable(failure).map(ClassicCoordinator::refusal));
-                        }
-                    })
-                    .thenCompose(answer -> answer);
+                return result(state);
+            });
         }
     }
 
@@ -271,7 +264,7 @@ final class ClassicCoordinator {
         if (state.group(name).isVoid()
                 && stored + groups.size() > maxGroups // else there is no need to count
                 && stored + groups.count(known -> state.group(known).isVoid()) > maxGroups) {
-            throw Decider.full(name, maxGroups);
+            throw GroupWriter.full(name, maxGroups);
         }
     }
 
@@ -305,7 +298,6 @@ final class ClassicCoordinator {
                 .toList();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // as in Attempt
     private CompletableFuture<Boolean> tick(String name) {
         if (!ticking.add(name)) {
             return CompletableFuture.completedFuture(false);
@@ -314,13 +306,12 @@ final class ClassicCoordinator {
             live.tick();
             return CompletableFuture.completedFuture(true);
         });
-        CompletableFuture<CompletableFuture<Boolean>> decided = operations.decide(
-                name,
-                state -> state.group(name).members().isEmpty()
-                        ? attempt.decide(state)
-                        : Decision.unchanged(
-                                CompletableFuture.completedFuture(false))); // the other protocol looks after it
-        return attempt.follow(decided).whenComplete((done, failure) -> ticking.remove(name));
+        return decider.decide(
+                        name,
+                        state -> state.group(name).members().isEmpty()
+                                ? attempt.result(state)
+                                : CoordinatorResult.unchanged(false)) // the other protocol looks after it
+                .whenComplete((done, failure) -> ticking.remove(name));
     }
 
     private LiveGroup open(Group group) {

@@ -9,8 +9,8 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.feature.group.classic.ClassicSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.consumer.ClassicPayloads;
 import io.gokafka.broker.feature.group.consumer.Entrant;
-import io.gokafka.broker.feature.group.consumer.Handout;
 import io.gokafka.broker.feature.group.consumer.Introductions;
 import io.gokafka.broker.feature.group.consumer.MembershipDecisions;
 import io.gokafka.broker.feature.group.consumer.StaticMembers;
@@ -82,7 +82,8 @@ record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions
         if (member.epoch() < group.header().epoch() && member.revoking().isEmpty()) {
             throw rebalancing(group);
         }
-        return new SyncGroup.Result(Upgrade.CONSUMER, traits.protocol().name(), Handout.assignment(member, traits));
+        return new SyncGroup.Result(
+                Upgrade.CONSUMER, traits.protocol().name(), ClassicPayloads.assignment(member, traits));
     }
 
     /** The answer, or that it has to join again. */

@@ -8,16 +8,15 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorResult;
 import io.gokafka.broker.feature.group.classic.ClassicRules;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.Member;
 import io.gokafka.broker.feature.group.state.Outcome;
-import io.gokafka.broker.state.Decision;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,7 +28,7 @@ import java.util.function.Supplier;
  * <p>Threading: safe for use by several threads; nothing blocks.
  */
 final class ClassicRequests {
-    private final Decider decider;
+    private final GroupWriter writer;
     private final ClassicCoordinator classic;
     private final ClassicMembers members;
     private final Leaving leaving;
@@ -43,14 +42,14 @@ final class ClassicRequests {
      * @param uniqueness what makes the id of a new member differ from all others
      */
     ClassicRequests(
-            Decider decider,
+            GroupWriter writer,
             ClassicMembers members,
             Leaving leaving,
             Sessions sessions,
             CoordinatorClock clock,
             Supplier<String> uniqueness) {
-        this.decider = decider;
-        this.classic = decider.classic();
+        this.writer = writer;
+        this.classic = writer.classic();
         this.members = members;
         this.leaving = leaving;
         this.sessions = sessions;
@@ -70,7 +69,7 @@ final class ClassicRequests {
                         sessions.joined(name, joined.memberId(), request.sessionTimeout());
                     }
                 },
-                () -> classic.join(request, caller),
+                classic.join(request, caller),
                 true);
     }
 
@@ -80,7 +79,7 @@ final class ClassicRequests {
                 request.group(),
                 group -> Outcome.unchanged(Optional.of(members.sync(group, request))),
                 answer -> {},
-                () -> classic.sync(request),
+                classic.sync(request),
                 true);
     }
 
@@ -90,7 +89,7 @@ final class ClassicRequests {
                 request.group(),
                 group -> Outcome.unchanged(Optional.of(heartbeat(group, request))),
                 answer -> {},
-                () -> classic.heartbeat(request),
+                classic.heartbeat(request),
                 false);
     }
 
@@ -99,7 +98,7 @@ final class ClassicRequests {
                 request.group(),
                 group -> leaving.leave(group, request, clock.millis()),
                 answer -> {},
-                () -> classic.leave(request),
+                classic.leave(request),
                 true);
     }
 
@@ -124,38 +123,23 @@ final class ClassicRequests {
      * @param byCoordinator for a group whose coordinator assigns; no answer when the group has just become a classic one
      * @param told gets what the coordinator has answered, once it is committed
      * @param byMembers for a classic group
-     * @param needsConfirmation see {@link Decision}; a heartbeat that succeeds tells the member nothing new, and needs none
+     * @param needsConfirmation see {@link CoordinatorResult#unconfirmed}; a heartbeat that succeeds tells the member nothing new, and needs none
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // the answer may be a future, which follow composes
     private <T> CompletableFuture<T> decide(
             String name,
             Function<Group, Outcome<Optional<T>>> byCoordinator,
             Consumer<T> told,
-            Supplier<ClassicCoordinator.Attempt<T>> byMembers,
+            ClassicCoordinator.Attempt<T> byMembers,
             boolean needsConfirmation) {
-        Decider.Attempt<Optional<T>> here = decider.attempt(name, byCoordinator);
-        ClassicCoordinator.Attempt<T> there = byMembers.get();
-        AtomicBoolean assigned = new AtomicBoolean();
-        CompletableFuture<CompletableFuture<Optional<T>>> decided = decider.operations()
-                .decide(name, state -> {
-                    if (state.group(name).members().isEmpty()) {
-                        Decision<CompletableFuture<T>> decision = there.decide(state);
-                        return new Decision<>(
-                                decision.records(), decision.answer().thenApply(Optional::of), needsConfirmation);
-                    }
-                    Decision<Optional<T>> decision = here.decide(state);
-                    assigned.set(true);
-                    return new Decision<>(
-                            decision.records(),
-                            CompletableFuture.completedFuture(decision.answer()),
-                            needsConfirmation);
-                });
-        return here.follow(there.follow(decided)).thenCompose(answer -> {
-            if (assigned.get()) {
-                answer.ifPresent(told);
-            }
-            return answer.map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> byMembers.get().decide());
+        return writer.decider().decide(name, state -> {
+            Group group = state.group(name);
+            CoordinatorResult<T> result = group.members().isEmpty()
+                    ? byMembers.result(state)
+                    : writer.result(state, name, byCoordinator.apply(group)).then(answer -> {
+                        answer.ifPresent(told);
+                        return answer.map(CompletableFuture::completedFuture).orElseGet(byMembers::decide);
+                    });
+            return needsConfirmation ? result : result.unconfirmed();
         });
     }
 }

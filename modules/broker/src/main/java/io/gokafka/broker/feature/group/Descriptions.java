@@ -8,7 +8,7 @@ import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.group.assign.Assignors;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
-import io.gokafka.broker.feature.group.consumer.Handout;
+import io.gokafka.broker.feature.group.consumer.ClassicPayloads;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupHeader;
 import io.gokafka.broker.feature.group.state.GroupsState;
@@ -79,7 +79,7 @@ record Descriptions(ClassicCoordinator classic) {
                 List.copyOf(group.target(id)),
                 member.classic()
                         .map(traits -> new DescribeGroup.Classic(
-                                traits.protocol().metadata(), Handout.assignment(member, traits))));
+                                traits.protocol().metadata(), ClassicPayloads.assignment(member, traits))));
         return new DescribeGroup.Member(
                 id,
                 member.who().clientId(),
@@ -117,8 +117,8 @@ record Descriptions(ClassicCoordinator classic) {
                 member.clientId(),
                 member.remote(),
                 member.epoch(),
-                List.copyOf(Handout.topics(bytes.metadata())),
-                List.copyOf(Handout.partitions(bytes.assignment())),
+                List.copyOf(ClassicPayloads.topics(bytes.metadata())),
+                List.copyOf(ClassicPayloads.partitions(bytes.assignment())),
                 member.more());
     }
 }

@@ -4,7 +4,7 @@ import io.gokafka.api.request.JoinGroup;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.classic.ClassicMember;
 import io.gokafka.broker.feature.group.config.GroupSettings;
-import io.gokafka.broker.feature.group.consumer.Handout;
+import io.gokafka.broker.feature.group.consumer.ClassicPayloads;
 import io.gokafka.broker.feature.group.state.ChangeSize;
 import io.gokafka.broker.feature.group.state.ClassicTraits;
 import io.gokafka.broker.feature.group.state.Group;
@@ -86,6 +86,6 @@ record Downgrade(GroupSettings settings) {
                 traits.sessionTimeout(),
                 member.rebalanceTimeout(),
                 traits.protocols(),
-                Handout.assignment(member, traits));
+                ClassicPayloads.assignment(member, traits));
     }
 }

@@ -20,7 +20,9 @@ import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.coordinator.Coordinator;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorErrors;
+import io.gokafka.broker.coordinator.Decider;
 import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.feature.group.config.GroupOverrides;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.consumer.HeartbeatTimes;
 import io.gokafka.broker.feature.group.consumer.MembershipDecisions;
@@ -58,7 +60,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     private final TopicPartition partition;
     private final StateOperations<GroupsState> operations;
     private final CoordinatorClock clock;
-    private final Decider decider;
+    private final GroupWriter writer;
     private final ClassicCoordinator classic;
     private final MembershipDecisions membership;
     private final Migration migration;
@@ -75,12 +77,14 @@ public final class GroupCoordinator implements Coordinator.Transactional {
             StateOperations<GroupsState> operations,
             TopicView topics,
             GroupSettings settings,
+            GroupOverrides overrides,
             CoordinatorClock clock,
             Transactions transactions) {
         this(
                 operations,
                 topics,
                 settings,
+                overrides,
                 clock,
                 transactions,
                 () -> UUID.randomUUID().toString());
@@ -91,6 +95,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
             StateOperations<GroupsState> operations,
             TopicView view,
             GroupSettings settings,
+            GroupOverrides overrides,
             CoordinatorClock clock,
             Transactions transactions,
             Supplier<String> uniqueness) {
@@ -98,22 +103,23 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         this.operations = operations;
         this.clock = clock;
         Topics topics = new Topics(view);
-        HeartbeatTimes heartbeats = new HeartbeatTimes(view, settings);
+        HeartbeatTimes heartbeats = new HeartbeatTimes(overrides, settings);
         this.classic = new ClassicCoordinator(operations, settings, clock);
-        this.decider = new Decider(operations, classic, settings.bounds().groups());
+        this.writer = new GroupWriter(
+                new Decider<>(operations), classic, settings.bounds().groups());
         this.membership = new MembershipDecisions(topics, heartbeats);
         this.migration = new Migration(topics, settings, classic);
         CommitChecks checks = new CommitChecks(classic);
         this.offsets = new OffsetDecisions(topics, settings, checks);
-        this.transactional = new TransactionalCommits(decider, offsets, transactions, clock);
+        this.transactional = new TransactionalCommits(writer, offsets, transactions, clock);
         this.removal = new OffsetRemoval(topics, classic);
         this.descriptions = new Descriptions(classic);
         this.sessions = new Sessions(clock, heartbeats::sessionTimeout);
         ClassicMembers members = new ClassicMembers(topics, settings, membership, migration);
         this.classicRequests =
-                new ClassicRequests(decider, members, new Leaving(membership, migration), sessions, clock, uniqueness);
+                new ClassicRequests(writer, members, new Leaving(membership, migration), sessions, clock, uniqueness);
         this.maintenance = new Maintenance(
-                decider, membership, migration, new OffsetUpkeep(topics, settings, checks), sessions, clock);
+                writer, membership, migration, new OffsetUpkeep(topics, settings, checks), sessions, clock);
     }
 
     /** The partition of {@code __consumer_offsets} that holds these groups. */
@@ -137,7 +143,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
             sessions.heard(group, member);
             Function<Group, Outcome<GroupHeartbeat.Result>> decision = state ->
                     membership.heartbeat(state, request, caller, sessions.lastOwned(group, member), clock.millis());
-            CompletableFuture<GroupHeartbeat.Result> answer = decider.decide(
+            CompletableFuture<GroupHeartbeat.Result> answer = writer.decide(
                     group,
                     state -> request.memberEpoch() == GroupHeartbeat.JOIN
                             ? migration.upgrading(state, decision)
@@ -208,7 +214,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
             return request.transaction()
                     .map(transaction -> transactional.commit(request, transaction))
                     .orElseGet(() ->
-                            decider.decide(request.group(), group -> offsets.commit(group, request, clock.millis())));
+                            writer.decide(request.group(), group -> offsets.commit(group, request, clock.millis())));
         });
     }
 
@@ -236,7 +242,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     public CompletableFuture<DeleteOffsets.Result> deleteOffsets(DeleteOffsets request) {
         return ERRORS.translate(() -> {
             Limits.check(request);
-            return decider.decide(request.group(), group -> removal.delete(group, request));
+            return writer.decide(request.group(), group -> removal.delete(group, request));
         });
     }
 
@@ -309,7 +315,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     }
 
     private CompletableFuture<DeleteGroup.Result> deleteAll(String name) {
-        return decider.decide(name, offsets::delete)
+        return writer.decide(name, offsets::delete)
                 .thenCompose(
                         done -> done ? CompletableFuture.completedFuture(new DeleteGroup.Result()) : deleteAll(name));
     }

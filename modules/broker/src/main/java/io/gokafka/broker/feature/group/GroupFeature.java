@@ -21,6 +21,7 @@ import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -53,6 +54,7 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
         KernelServices kernel = context.kernel();
         GroupServices services = new GroupServices(
                 own,
+                group -> kernel.metadata().latest().image().groupConfigs().getOrDefault(group, Map.of()),
                 new ImageTopics(kernel.metadata()::latest),
                 clock,
                 () -> kernel.metadata().image().level(),

@@ -5,6 +5,7 @@ import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.CoordinatorType;
 import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.feature.group.config.GroupOverrides;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.partition.TransactionCheck;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
  * What group coordinators need of their broker.
  *
  * @param settings how groups are coordinated
+ * @param overrides the settings of single groups
  * @param topics the cluster's topics
  * @param clock the time
  * @param level what may be written into the log of groups
@@ -22,6 +24,7 @@ import java.util.function.Supplier;
  */
 public record GroupServices(
         GroupSettings settings,
+        GroupOverrides overrides,
         TopicView topics,
         CoordinatorClock clock,
         Supplier<FeatureLevel> level,
@@ -39,6 +42,7 @@ public record GroupServices(
                         context.operations(),
                         topics,
                         settings,
+                        overrides,
                         clock,
                         new Transactions(context.partition(), transactions, level)));
     }

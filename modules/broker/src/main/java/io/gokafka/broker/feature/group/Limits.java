@@ -57,7 +57,7 @@ final class Limits {
             throw invalid("only a static member can leave for a moment: one that names its instance id");
         }
         request.topics()
-                .ifPresent(topics -> topics.forEach(Limits::checkTopic)); // Decider bounds what is stored of them
+                .ifPresent(topics -> topics.forEach(Limits::checkTopic)); // GroupWriter bounds what is stored of them
         if (request.memberEpoch() == GroupHeartbeat.JOIN) {
             checkJoin(request);
         }

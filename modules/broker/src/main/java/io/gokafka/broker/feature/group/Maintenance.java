@@ -1,6 +1,8 @@
 package io.gokafka.broker.feature.group;
 
 import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorErrors;
+import io.gokafka.broker.coordinator.LeaderTask;
 import io.gokafka.broker.feature.group.consumer.MembershipDecisions;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupsState;
@@ -11,15 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What a coordinator does unasked. First it looks, then it decides for each group that needs it: under the group's key
- * things may have changed in between, so it looks again.
+ * The periodic work of a group coordinator: removes silent members, follows changes of topics, and expires offsets. An unconfirmed read finds the groups
+ * that need work. The decision about each group checks again, because the group may have changed in between.
  *
  * <p>Threading: safe for use by several threads; runs once at a time.
  */
@@ -35,16 +35,16 @@ final class Maintenance {
     /** Topics are looked at when they change, and now and then: a decision under way may have seen older ones. */
     private static final Duration TOPICS_INTERVAL = Duration.ofSeconds(5);
 
-    private final Decider decider;
+    private final GroupWriter writer;
     private final StateOperations<GroupsState> operations;
     private final MembershipDecisions membership;
     private final Migration migration;
     private final OffsetUpkeep upkeep;
     private final Sessions sessions;
     private final CoordinatorClock clock;
-    private final Troubles troubles = new Troubles();
+    private final MaintenanceFailures failures = new MaintenanceFailures();
     private final LateTransactions late;
-    private final AtomicBoolean running = new AtomicBoolean();
+    private final LeaderTask task;
     private final AtomicLong membersDue;
     private final AtomicLong offsetsDue;
     private final AtomicLong topicsDue;
@@ -53,19 +53,20 @@ final class Maintenance {
     private volatile Set<String> namesOfOffsets = Set.of();
 
     Maintenance(
-            Decider decider,
+            GroupWriter writer,
             MembershipDecisions membership,
             Migration migration,
             OffsetUpkeep upkeep,
             Sessions sessions,
             CoordinatorClock clock) {
-        this.decider = decider;
-        this.operations = decider.operations();
+        this.writer = writer;
+        this.operations = writer.operations();
         this.migration = migration;
         this.membership = membership;
         this.upkeep = upkeep;
         this.sessions = sessions;
         this.clock = clock;
+        this.task = new LeaderTask(operations, this::maintainAll, Maintenance::report);
         this.late = new LateTransactions(clock);
         this.membersDue = new AtomicLong(clock.deadline(Duration.ZERO));
         this.topicsDue = new AtomicLong(clock.deadline(Duration.ZERO));
@@ -75,17 +76,18 @@ final class Maintenance {
 
     /** Completes when it is done, never with a failure. */
     CompletableFuture<Void> run() {
-        if (!clock.isPast(membersDue.get()) || !operations.isLeaderReady() || !running.compareAndSet(false, true)) {
-            return CompletableFuture.completedFuture(null);
-        }
-        membersDue.set(clock.deadline(MEMBERS_INTERVAL));
-        return maintainMembers().thenCompose(done -> keepOffsets()).handle((done, failure) -> finish(failure));
+        return clock.isPast(membersDue.get()) ? task.run() : CompletableFuture.completedFuture(null);
     }
 
-    /** A new term of leadership: what the last one left undone is not waited for. */
+    private CompletableFuture<Void> maintainAll() {
+        membersDue.set(clock.deadline(MEMBERS_INTERVAL));
+        return maintainMembers().thenCompose(done -> keepOffsets());
+    }
+
+    /** Leadership has changed: the next run does not wait for a run of the last term. */
     void reset() {
-        running.set(false);
-        troubles.forget();
+        task.abandon();
+        failures.forget();
         namesSeen = Set.of();
         namesOfOffsets = Set.of();
         topicsDue.set(clock.deadline(Duration.ZERO));
@@ -129,7 +131,7 @@ final class Maintenance {
     }
 
     private CompletableFuture<Void> maintain(String name) {
-        return decider.<List<String>>decide(name, group -> {
+        return writer.<List<String>>decide(name, group -> {
                     List<String> overdue = overdue(group);
                     Outcome<Boolean> outcome = membership.maintain(group, overdue, clock.millis());
                     return migration.downgrading(group, new Outcome<>(outcome.changes(), overdue));
@@ -157,7 +159,7 @@ final class Maintenance {
     }
 
     private CompletableFuture<Void> keepOffsets(String group) {
-        return decider.decide(group, state -> upkeep.run(state, clock.millis()))
+        return writer.decide(group, state -> upkeep.run(state, clock.millis()))
                 .thenCompose(done -> done ? CompletableFuture.completedFuture(null) : keepOffsets(group));
     }
 
@@ -176,21 +178,16 @@ final class Maintenance {
         return state.groups().stream().filter(chosen).map(Group::name).toList();
     }
 
-    private @Nullable Void finish(@Nullable Throwable failure) {
-        running.set(false);
-        if (failure != null) {
-            Throwable cause = Troubles.cause(failure);
-            LOG.log(
-                    Troubles.isPassing(cause) ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,
-                    "maintenance of consumer groups failed, and is tried again soon",
-                    cause);
-        }
-        return null;
+    private static void report(Throwable cause) {
+        LOG.log(
+                CoordinatorErrors.isRetriable(cause) ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,
+                "maintenance of consumer groups failed, and is tried again soon",
+                cause);
     }
 
     private CompletableFuture<Void> all(List<String> groups, Function<String, CompletableFuture<Void>> work) {
         return CompletableFuture.allOf(groups.stream()
-                .map(group -> troubles.watch(group, work.apply(group)))
+                .map(group -> failures.watch(group, work.apply(group)))
                 .toArray(CompletableFuture<?>[]::new));
     }
 }

@@ -5,6 +5,7 @@ import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorErrors;
 import io.gokafka.broker.feature.group.CommitsInFlight.Commit;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupsState;
@@ -28,16 +29,17 @@ final class TransactionalCommits {
     /** How often a coordinator is asked for one commit: again when a transaction of the producer has ended meanwhile. */
     private static final int QUESTIONS = 3;
 
-    private final Decider decider;
+    private final GroupWriter writer;
     private final StateOperations<GroupsState> operations;
     private final OffsetDecisions offsets;
     private final Transactions transactions;
     private final CoordinatorClock clock;
     private final CommitsInFlight inFlight = new CommitsInFlight();
 
-    TransactionalCommits(Decider decider, OffsetDecisions offsets, Transactions transactions, CoordinatorClock clock) {
-        this.decider = decider;
-        this.operations = decider.operations();
+    TransactionalCommits(
+            GroupWriter writer, OffsetDecisions offsets, Transactions transactions, CoordinatorClock clock) {
+        this.writer = writer;
+        this.operations = writer.operations();
         this.offsets = offsets;
         this.transactions = transactions;
         this.clock = clock;
@@ -63,7 +65,7 @@ final class TransactionalCommits {
                     "transactions of " + in.transaction().transactionalId() + " are being ended: try again"));
         }
         Commit commit = inFlight.begin(in.producer().id(), request.group());
-        return ask(in).thenCompose(transaction -> decider.decide(
+        return ask(in).thenCompose(transaction -> writer.decide(
                         request.group(),
                         group -> commit.isVoid(transaction)
                                 ? Outcome.unchanged(Optional.<CommitOffsets.Result>empty())
@@ -79,7 +81,8 @@ final class TransactionalCommits {
                 .thenCompose(
                         producer -> transactions.check().check(in.transaction(), producer, transactions.partition()))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        Troubles.cause(failure) instanceof RequestException refused && isElsewhere(refused.code())
+                        CoordinatorErrors.cause(failure) instanceof RequestException refused
+                                        && isElsewhere(refused.code())
                                 ? new RequestException(
                                         ErrorCode.UNAVAILABLE, refused.failure().message())
                                 : failure));
@@ -106,7 +109,7 @@ final class TransactionalCommits {
     /** Ends the transaction in some groups, and then in all others that the confirmed state has. */
     private CompletableFuture<Void> end(Set<String> groups, TransactionMarker marker) {
         List<CompletableFuture<Boolean>> ends = groups.stream()
-                .map(name -> decider.decide(name, group -> end(group, marker)))
+                .map(name -> writer.decide(name, group -> end(group, marker)))
                 .toList();
         return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
                 .thenCompose(_ -> stillWaitingFor(marker, ends.stream().anyMatch(CompletableFuture::join)))

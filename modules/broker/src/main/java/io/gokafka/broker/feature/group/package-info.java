@@ -13,7 +13,7 @@
  *   <li>{@code config}: settings
  * </ul>
  *
- * <p>This package brings requests to the state's thread, stores what is decided ({@code Decider}), answers, and keeps offsets. Those that are committed in
+ * <p>This package brings requests to the state's thread, stores what is decided ({@code GroupWriter}), answers, and keeps offsets. Those that are committed in
  * a transaction wait for its end ({@code TransactionalCommits}).
  */
 @NullMarked

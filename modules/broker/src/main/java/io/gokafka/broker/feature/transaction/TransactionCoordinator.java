@@ -10,6 +10,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.Coordinator;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorErrors;
+import io.gokafka.broker.coordinator.Decider;
 import io.gokafka.broker.state.StateOperations;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
@@ -42,7 +43,7 @@ public final class TransactionCoordinator implements Coordinator {
     private final TransactionSettings settings;
     private final CoordinatorClock clock;
     private final Ends ends;
-    private final Decider decider;
+    private final ProducerWriter writer;
     private final Joining joining;
     private final JoinQueue joins = new JoinQueue(this::decide);
     private final Upkeep upkeep;
@@ -58,7 +59,7 @@ public final class TransactionCoordinator implements Coordinator {
         this.settings = services.settings();
         this.clock = services.clock();
         this.ends = new Ends(services.markers(), services.topics(), leading);
-        this.decider = new Decider(operations, ends, settings.maxIds());
+        this.writer = new ProducerWriter(new Decider<>(operations), ends, settings.maxIds());
         this.joining = new Joining(services.topics());
         this.upkeep = new Upkeep(operations, ends, settings, clock, leading);
     }
@@ -74,7 +75,7 @@ public final class TransactionCoordinator implements Coordinator {
             RequestChecks.check(request, settings.maxTimeout());
             return patiently(
                             request.id(),
-                            () -> decider.decide(
+                            () -> writer.decide(
                                             request.id(),
                                             (producer, fresh) -> Initialization.decide(producer, request, fresh, now()),
                                             newId)
@@ -94,7 +95,7 @@ public final class TransactionCoordinator implements Coordinator {
     private CompletableFuture<JoinTransaction.Result> decide(JoinTransaction request) {
         return patiently(
                 request.transactionalId(),
-                () -> decider.decide(
+                () -> writer.decide(
                         request.transactionalId(),
                         (producer, _) -> joining.decide(producer, request, now()),
                         TransactionCoordinator::noId));
@@ -111,7 +112,7 @@ public final class TransactionCoordinator implements Coordinator {
             RequestChecks.checkId(request.transactionalId());
             return patiently(
                     request.transactionalId(),
-                    () -> decider.decide(
+                    () -> writer.decide(
                             request.transactionalId(),
                             (producer, fresh) -> Ending.decide(producer, request, fresh, now()),
                             newId));

@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.transaction;
 
 import io.gokafka.api.request.TransactionState;
 import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.LeaderTask;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.StateOperations;
 import io.gokafka.broker.text.Printable;
@@ -13,12 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * What a coordinator does unasked: it tells partitions of ends that may not have reached them, aborts transactions that are open for too long, and
- * forgets transactional ids that nobody uses.
+ * The periodic work of a transaction coordinator: sends the markers that partitions may have missed, aborts transactions that are open for too long, and
+ * expires unused transactional ids.
  *
  * <p>Threading: {@link #run} is for any thread; the fields that are not final belong to the state's thread.
  */
@@ -38,7 +38,7 @@ final class Upkeep {
     private final TransactionSettings settings;
     private final CoordinatorClock clock;
     private final LongSupplier leading;
-    private final AtomicBoolean working = new AtomicBoolean();
+    private final LeaderTask task;
     private final Map<String, Deadline> deadlines = new HashMap<>();
     private long term;
     private long nextExpirationCheck;
@@ -57,29 +57,26 @@ final class Upkeep {
         this.settings = settings;
         this.clock = clock;
         this.leading = leading;
+        this.task = new LeaderTask(operations, this::findAndChange, Upkeep::report);
         this.nextExpirationCheck = clock.nanos().getAsLong();
     }
 
     /** Does it once; completes, never with a failure, when it is done. */
     CompletableFuture<Void> run() {
-        if (!operations.isLeaderReady() || !working.compareAndSet(false, true)) {
-            return CompletableFuture.completedFuture(null);
-        }
+        return task.run();
+    }
+
+    private CompletableFuture<Void> findAndChange() {
         return operations
                 .readUnconfirmed(this::look)
                 .thenCompose(changes -> CompletableFuture.allOf(changes.stream()
                         .map(change -> operations.decide(change.producer.transactionalId(), change::decide))
-                        .toArray(CompletableFuture<?>[]::new)))
-                .handle((done, fault) -> {
-                    working.set(false);
-                    if (fault != null) { // the next time
-                        LOG.log(
-                                Level.DEBUG,
-                                "the upkeep of transactions failed, and is tried again soon: {0}",
-                                fault.getMessage());
-                    }
-                    return null;
-                });
+                        .toArray(CompletableFuture<?>[]::new)));
+    }
+
+    /** The state machine and the replica have logged any failure that is a defect or a storage fault. */
+    private static void report(Throwable cause) {
+        LOG.log(Level.DEBUG, "the upkeep of transactions failed, and is tried again soon: {0}", cause.toString());
     }
 
     /**
@@ -107,7 +104,7 @@ final class Upkeep {
             term = leading.getAsLong();
             deadlines.clear();
         }
-        long now = clock.wall().millis();
+        long now = clock.millis();
         List<Change> changes = new ArrayList<>();
         for (TransactionalProducer producer : state.open()) {
             if (producer.state() == TransactionState.ONGOING) {
@@ -150,10 +147,10 @@ final class Upkeep {
     }
 
     private void expire(TransactionsState state, long now, List<Change> changes) {
-        if (clock.nanos().getAsLong() - nextExpirationCheck < 0) {
+        if (!clock.isPast(nextExpirationCheck)) {
             return;
         }
-        nextExpirationCheck = clock.nanos().getAsLong() + EXPIRATION_CHECK.toNanos();
+        nextExpirationCheck = clock.deadline(EXPIRATION_CHECK);
         state.producers().stream()
                 .filter(p -> !p.isOpen()
                         && now - p.lastUse() >= settings.expiration().toMillis())

@@ -7,7 +7,7 @@
  * <ul>
  *   <li>{@code Initialization}, {@code Joining}, {@code Ending} decide what a producer may do, as functions of what is stored of it
  *       ({@link io.gokafka.broker.feature.transaction.TransactionalProducer})
- *   <li>{@code Decider} stores what was decided, and answers
+ *   <li>{@code ProducerWriter} stores what was decided, and answers
  *   <li>{@code Ends} and {@link io.gokafka.broker.feature.transaction.MarkerSender} tell partitions how a transaction has ended, until each has taken it
  *   <li>{@code Upkeep} does what nobody asks for: it goes on with the ends of the coordinator before, aborts what is open for too long, forgets ids
  * </ul>

@@ -57,6 +57,7 @@ final class GroupPartitionTest {
     private CoordinatorPartition<GroupCoordinator> open() {
         GroupServices services = new GroupServices(
                 GroupSettings.from(Settings.defaults()),
+                _ -> Map.of(),
                 new OneTopic(),
                 new CoordinatorClock(InstantSource.system(), System::nanoTime),
                 () -> FeatureLevel.NEWEST,

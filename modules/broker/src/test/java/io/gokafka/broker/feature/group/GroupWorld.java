@@ -196,6 +196,6 @@ final class GroupWorld {
                 OFFSETS,
                 (transaction, producer, partition) -> check.check(transaction, producer, partition),
                 () -> level);
-        return new GroupCoordinator(operations, known, settings, clock, transactions, () -> "" + ids++);
+        return new GroupCoordinator(operations, known, settings, known, clock, transactions, () -> "" + ids++);
     }
 }

@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.group;
 
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.feature.group.config.GroupOverrides;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,7 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Topics of a test, with their partition counts, as some broker knows them. Not thread-safe. */
-final class MapTopics implements TopicView {
+final class MapTopics implements TopicView, GroupOverrides {
     private final Map<String, Integer> counts;
 
     /** How often a topic of the name was deleted. */

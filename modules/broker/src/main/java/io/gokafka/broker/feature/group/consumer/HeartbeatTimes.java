@@ -1,7 +1,7 @@
 package io.gokafka.broker.feature.group.consumer;
 
-import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.feature.group.config.GroupConfig;
+import io.gokafka.broker.feature.group.config.GroupOverrides;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.state.Group;
 import java.time.Duration;
@@ -11,18 +11,18 @@ import java.time.Duration;
  *
  * <p>Threading: safe for use by several threads.
  */
-public record HeartbeatTimes(TopicView view, GroupSettings settings) {
+public record HeartbeatTimes(GroupOverrides overrides, GroupSettings settings) {
     private static final Duration ROUND = Duration.ofMillis(500);
 
     /** Of a large group more heartbeats than 1,000 a second would keep its coordinator busy. */
     private static final Duration A_MEMBER = Duration.ofMillis(1);
 
     public Duration sessionTimeout(String group) {
-        return GroupConfig.session(view.configsOf(group)).orElse(settings.sessionTimeout());
+        return GroupConfig.session(overrides.configsOf(group)).orElse(settings.sessionTimeout());
     }
 
     public Duration heartbeatInterval(String group) {
-        return GroupConfig.heartbeat(view.configsOf(group)).orElse(settings.heartbeatInterval());
+        return GroupConfig.heartbeat(overrides.configsOf(group)).orElse(settings.heartbeatInterval());
     }
 
     /** While partitions change hands, members come back sooner: each round of a rebalance costs one interval. */

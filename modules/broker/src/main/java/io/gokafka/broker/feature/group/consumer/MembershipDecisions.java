@@ -65,7 +65,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         if (!overdue.isEmpty()) {
             changes = without(group, overdue, now);
         } else if (isOutdated(group)) {
-            changes = Portion.of(
+            changes = PartialRebalance.of(
                     group, Rebalance.of(group, group.members(), topics, now).changes());
         }
         return new Outcome<>(changes, !changes.isEmpty());
@@ -86,7 +86,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         List<GroupRecord> changes = new ArrayList<>();
         ids.forEach(id -> changes.add(new GroupRecord.Membership(group.name(), id, Optional.empty())));
         changes.addAll(Rebalance.of(group, remaining, topics, now).changes());
-        return Portion.of(group, changes);
+        return PartialRebalance.of(group, changes);
     }
 
     /** Refuses one more member when the group is full. */

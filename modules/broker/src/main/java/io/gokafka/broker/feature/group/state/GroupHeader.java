@@ -25,7 +25,7 @@ public record GroupHeader(int epoch, long emptySince, SortedMap<String, Integer>
         partitionCounts = Collections.unmodifiableSortedMap(new TreeMap<>(partitionCounts));
     }
 
-    /** The same, of a group that has yet to get some of its targets; see {@code Portion}. */
+    /** The same, of a group that has yet to get some of its targets; see {@code PartialRebalance}. */
     public GroupHeader unfinished() {
         return new GroupHeader(epoch, emptySince, UNFINISHED);
     }

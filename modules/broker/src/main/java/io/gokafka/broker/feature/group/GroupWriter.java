@@ -2,6 +2,8 @@ package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.coordinator.CoordinatorResult;
+import io.gokafka.broker.coordinator.Decider;
 import io.gokafka.broker.feature.group.state.ChangeSize;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupRecord;
@@ -11,25 +13,28 @@ import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.StateOperations;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Carries decisions about groups out, within bounds, and tells the coordinator of classic groups when one comes or goes.
+ * Turns the decisions about a group into records, and refuses those beyond the partition's limits. Tells the {@link ClassicCoordinator} when a group
+ * changes its protocol.
  *
  * <p>Threading: safe for use by several threads.
  *
  * @param maxGroups the most groups of the partition
  */
-record Decider(StateOperations<GroupsState> operations, ClassicCoordinator classic, int maxGroups) {
+record GroupWriter(Decider<GroupsState> decider, ClassicCoordinator classic, int maxGroups) {
     /** Names of any length are taken, but an image of the groups has to fit into memory. */
     private static final long MAX_EXCESS = 64 << 20;
 
-    /** Decides about a group; the answer comes when what it changes is committed. */
-    <T> CompletableFuture<T> decide(String name, Function<Group, Outcome<T>> decision) {
-        Attempt<T> attempt = attempt(name, decision);
-        return attempt.follow(operations.decide(name, attempt::decide));
+    StateOperations<GroupsState> operations() {
+        return decider.operations();
+    }
+
+    /** Decides about a group. The answer comes when the changes are committed, or the leader is confirmed. */
+    <T> CompletableFuture<T> decide(String name, Function<Group, Outcome<T>> rule) {
+        return decide(name, rule, _ -> false);
     }
 
     /**
@@ -37,41 +42,26 @@ record Decider(StateOperations<GroupsState> operations, ClassicCoordinator class
      *
      * @param isHarmless whether an answer does no harm when a replaced leader gives it
      */
-    <T> CompletableFuture<T> decide(String name, Function<Group, Outcome<T>> decision, Predicate<T> isHarmless) {
-        Attempt<T> attempt = attempt(name, decision);
-        return attempt.follow(operations.decide(name, state -> {
-            Decision<T> decided = attempt.decide(state);
-            return isHarmless.test(decided.answer()) ? decided.unconfirmed() : decided;
-        }));
+    <T> CompletableFuture<T> decide(String name, Function<Group, Outcome<T>> rule, Predicate<T> isHarmless) {
+        return decider.decide(name, state -> {
+            Outcome<T> outcome = rule.apply(state.group(name));
+            CoordinatorResult<T> result = result(state, name, outcome);
+            return isHarmless.test(outcome.answer()) ? result.unconfirmed() : result;
+        });
     }
 
-    /** A decision that the caller brings to the state's thread. */
-    <T> Attempt<T> attempt(String name, Function<Group, Outcome<T>> decision) {
-        return new Attempt<>(this, name, decision, new AtomicBoolean());
+    /** On the state's thread, in a decision about the group: checks the limits, and encodes the changes. */
+    <T> CoordinatorResult<T> result(GroupsState state, String name, Outcome<T> outcome) {
+        checkRoom(state, state.group(name), outcome.changes());
+        Decision<T> encoded = outcome.toDecision();
+        checkSize(encoded);
+        CoordinatorResult<T> result = CoordinatorResult.of(encoded.records(), outcome.answer());
+        return followClassic(name, outcome.changes())
+                ? result.then(answer -> rebalanceSoon(name).thenApply(_ -> answer))
+                : result;
     }
 
-    /** One decision: what it does on the state's thread, and what follows once it is committed. */
-    record Attempt<T>(Decider decider, String name, Function<Group, Outcome<T>> decision, AtomicBoolean becameClassic) {
-        /** On the state's thread. */
-        Decision<T> decide(GroupsState state) {
-            Group group = state.group(name);
-            Outcome<T> outcome = decision.apply(group);
-            decider.checkRoom(state, group, outcome.changes());
-            Decision<T> decided = outcome.toDecision();
-            checkSize(decided);
-            becameClassic.set(decider.followClassic(name, outcome.changes()));
-            return decided;
-        }
-
-        /** Nothing follows when this attempt has not decided. */
-        CompletableFuture<T> follow(CompletableFuture<T> committed) {
-            return committed.thenCompose(answer -> becameClassic.get()
-                    ? decider.rebalanceSoon(name).thenApply(done -> answer)
-                    : CompletableFuture.completedFuture(answer));
-        }
-    }
-
-    /** A group that is no classic one any more lets go of who waits; the answer is whether it has just become one. */
+    /** Releases the waiting requests of a group that leaves the classic protocol. Returns whether the group changes to the classic protocol. */
     private boolean followClassic(String name, List<GroupRecord> changes) {
         boolean became = false;
         for (GroupRecord change : changes) {
@@ -86,7 +76,7 @@ record Decider(StateOperations<GroupsState> operations, ClassicCoordinator class
     }
 
     private CompletableFuture<Boolean> rebalanceSoon(String name) {
-        return operations.readUnconfirmed(state -> {
+        return operations().readUnconfirmed(state -> {
             classic.rebalanceSoon(name);
             return true;
         });
@@ -98,7 +88,7 @@ record Decider(StateOperations<GroupsState> operations, ClassicCoordinator class
         }
         if (group.hasLongName()
                 && state.excess() > MAX_EXCESS
-                && changes.stream().anyMatch(Decider::adds)) {
+                && changes.stream().anyMatch(GroupWriter::adds)) {
             throw new RequestException(
                     ErrorCode.OVERLOADED,
                     "there is no room for more members and offsets of group " + group.name()

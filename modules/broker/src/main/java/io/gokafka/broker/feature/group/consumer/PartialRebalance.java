@@ -18,14 +18,14 @@ import java.util.SortedSet;
  * <p>Who is gone goes first, then targets shrink, and only then do they grow: so each partition is in one target at most, and the next
  * portion goes on with what this one has begun.
  */
-public final class Portion {
+public final class PartialRebalance {
     private final Group group;
     private final List<GroupRecord> first = new ArrayList<>();
     private final List<GroupRecord> removals = new ArrayList<>();
     private final List<GroupRecord> losses = new ArrayList<>();
     private final List<GroupRecord> gains = new ArrayList<>();
 
-    private Portion(Group group) {
+    private PartialRebalance(Group group) {
         this.group = group;
     }
 
@@ -34,7 +34,7 @@ public final class Portion {
         if (ChangeSize.of(changes) <= ChangeSize.MAX) {
             return changes;
         }
-        Portion portion = new Portion(group);
+        PartialRebalance portion = new PartialRebalance(group);
         changes.forEach(portion::sort);
         List<GroupRecord> fitting = portion.fitting();
         return fitting.size() > portion.first.size() ? fitting : changes;

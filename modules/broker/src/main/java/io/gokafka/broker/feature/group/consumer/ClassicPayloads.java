@@ -10,8 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** What members of the classic protocol want and are given, between its bytes and values. Pure. */
-public final class Handout {
-    private Handout() {}
+public final class ClassicPayloads {
+    private ClassicPayloads() {}
 
     /** The assignment of a member in the form that it understands. */
     public static byte[] assignment(Member member, ClassicTraits traits) {
