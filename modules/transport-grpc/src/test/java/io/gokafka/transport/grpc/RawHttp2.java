@@ -18,9 +18,11 @@ record RawHttp2(Socket socket) {
     static final int RST_STREAM = 3;
     static final int PING = 6;
     static final int CONTINUATION = 9;
+    static final int END_STREAM = 1;
     static final int END_HEADERS = 4;
 
     private static final int SETTINGS = 4;
+    private static final int UNKNOWN = 99;
     private static final int ACK = 1;
     private static final int FRAME_BYTES = 16 << 10;
 
@@ -66,6 +68,12 @@ record RawHttp2(Socket socket) {
         for (int at = 0; at < end; at += FRAME_BYTES) {
             send(DATA, 0, stream, Arrays.copyOfRange(all.array(), at, Math.min(end, at + FRAME_BYTES)));
         }
+    }
+
+    /** Sends 32 KiB in frames of an unknown type, which a server has to ignore. */
+    void padding() throws IOException {
+        send(UNKNOWN, 0, 0, new byte[FRAME_BYTES]);
+        send(UNKNOWN, 0, 0, new byte[FRAME_BYTES]);
     }
 
     /** Reads until a frame of a type comes, and returns its stream. */

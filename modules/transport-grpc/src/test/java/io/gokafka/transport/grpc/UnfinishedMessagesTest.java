@@ -16,6 +16,8 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +81,32 @@ final class UnfinishedMessagesTest {
         assertTrue(sent.get() < 400);
         greedy.socket().close();
         produce(client(), 3 << 20).join();
+    }
+
+    @Test
+    void smallFramesDoNotHoldTheBuffersThatTheyCameIn() throws IOException {
+        RawHttp2 sly = connect();
+        sly.call(1);
+        sly.message(1, new byte[3 << 20], 3 << 20);
+        long before = directBytes();
+
+        for (int i = 0; i < 1500; i++) {
+            sly.send(RawHttp2.DATA, 0, 1, new byte[1024]);
+            sly.padding();
+        }
+        sly.call(3);
+        sly.send(RawHttp2.DATA, RawHttp2.END_STREAM, 3, new byte[0]);
+        assertEquals(3, sly.await(RawHttp2.HEADERS), "all frames before this call were read");
+
+        long grown = directBytes() - before;
+        assertTrue(grown < 16 << 20, grown + " bytes");
+    }
+
+    private static long directBytes() {
+        return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                .filter(pool -> pool.getName().equals("direct"))
+                .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                .sum();
     }
 
     @Test

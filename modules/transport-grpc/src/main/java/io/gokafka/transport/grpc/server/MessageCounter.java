@@ -1,7 +1,6 @@
 package io.gokafka.transport.grpc.server;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
@@ -29,12 +28,12 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
     /** gRPC makes a call while it reads the headers, and does not tell the call's stream. */
     private static final ScopedValue<CallBytes> OPENING = ScopedValue.newInstance();
 
-    /** gRPC keeps a frame as a slice, which holds the whole buffer of a read. Smaller frames are copied. */
-    private static final int SMALL_FRAME = 1 << 10;
+    private static final int SMALL_FRAME = 8 << 10;
 
     private final Http2ConnectionHandler grpc;
     private final ChannelHandlerContext context;
     private final GuardedConnection connection;
+    private final ReceiveBudget budget;
     private final ReceiveBudget.Account account;
 
     /** By stream; the oldest first. */
@@ -46,6 +45,7 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
         grpc = handler;
         this.context = context;
         this.connection = connection;
+        this.budget = budget;
         account = budget.open(this);
     }
 
@@ -97,15 +97,24 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
         if (call != null) {
             call.received(data.readableBytes());
         }
-        if (isLast || data.readableBytes() >= SMALL_FRAME) {
+        if (!needsCopy(data, isLast)) {
             return super.onDataRead(context, stream, data, padding, isLast);
         }
-        ByteBuf copy = Unpooled.copiedBuffer(data);
+        ByteBuf copy =
+                context.alloc().buffer(data.readableBytes()).writeBytes(data, data.readerIndex(), data.readableBytes());
         try {
-            return super.onDataRead(context, stream, copy, padding, false);
+            return super.onDataRead(context, stream, copy, padding, isLast);
         } finally {
             copy.release();
         }
+    }
+
+    /**
+     * gRPC keeps a frame as a slice, which holds the whole buffer of a read. The budget does not count the rest of that buffer. So a frame is
+     * copied when it is small and may be kept for long, or when the port holds many frames.
+     */
+    private boolean needsCopy(ByteBuf data, boolean isLast) {
+        return (!isLast && data.readableBytes() < SMALL_FRAME) || budget.isFilling();
     }
 
     @Override

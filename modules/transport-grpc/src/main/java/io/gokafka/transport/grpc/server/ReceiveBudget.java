@@ -74,6 +74,11 @@ final class ReceiveBudget {
         return account;
     }
 
+    /** Whether the port holds more than an eighth of one user's limit. */
+    boolean isFilling() {
+        return total.get() > userBytes / 8;
+    }
+
     /** Makes room when a connection has been paused for too long. The owner of the port calls this about once a second. */
     synchronized void sweep() {
         accounts.removeIf(account -> account.isClosed && account.held.get() == 0);
