@@ -59,8 +59,7 @@ final class ProducersGoOn implements Rule {
         /** When it took its transactional id over, and when its transactions began. Empty without transactions. */
         final NavigableSet<Long> beginnings = new TreeSet<>();
 
-        @Nullable
-        Sent lastSent;
+        @Nullable Sent lastSent;
 
         /** Whether it has given up a record in this epoch, for a reason that a fault or a time-out explains. */
         boolean hasGap;
