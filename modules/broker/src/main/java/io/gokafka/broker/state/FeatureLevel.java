@@ -43,7 +43,10 @@ public enum FeatureLevel {
     RACKS(6, Map.of()),
 
     /** The metadata says how each password was set, and has quotas of IP addresses and {@code controller_mutation_rate}. */
-    ACCOUNTS(7, Map.of());
+    ACCOUNTS(7, Map.of()),
+
+    /** The metadata has the state of balancing and of throttles, and knows replaced disks and recoveries. */
+    OPERATIONS(8, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];
