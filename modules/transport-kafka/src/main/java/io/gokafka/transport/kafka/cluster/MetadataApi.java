@@ -63,10 +63,11 @@ final class MetadataApi implements Api<MetadataRequestData> {
 
     @Override
     public CompletableFuture<MetadataResponseData> answer(MetadataRequestData request, Call call) {
-        boolean all = wantsAll(request, call);
-        if (all && !requests.isOpen()) {
-            return AdminApi.notOpen(); // clients would take an answer for "there are no topics"
+        if (!requests.isOpen()) {
+            // Clients take an answer without brokers or partitions for final. A closed connection sends them elsewhere.
+            return AdminApi.notOpen();
         }
+        boolean all = wantsAll(request, call);
         List<MetadataRequestTopic> topics = all ? List.of() : request.topics();
         if (topics.stream().filter(topic -> topic.name() == null).count() > MOST_WITHOUT_NAME) {
             return CompletableFuture.failedFuture(new ConnectionEndException(

@@ -7,6 +7,7 @@ import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
+import java.util.List;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -26,6 +27,18 @@ class StartingBrokerTest {
     void adminClientHasToTryAgain() throws InterruptedException {
         assertClosesTheConnection(
                 new AdminApi<>(broker, new DescribeClusterApi(broker)), new DescribeClusterRequestData());
+    }
+
+    @Test
+    void namedTopicIsNotDescribedWithoutPartitions() throws InterruptedException {
+        MetadataRequestData.MetadataRequestTopic topic =
+                new MetadataRequestData.MetadataRequestTopic().setName("orders");
+        assertClosesTheConnection(new MetadataApi(broker), new MetadataRequestData().setTopics(List.of(topic)));
+    }
+
+    @Test
+    void listOfBrokersIsNotAnEmptyOne() throws InterruptedException {
+        assertClosesTheConnection(new MetadataApi(broker), new MetadataRequestData().setTopics(List.of()));
     }
 
     @Test
