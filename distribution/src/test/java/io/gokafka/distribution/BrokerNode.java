@@ -93,7 +93,7 @@ public final class BrokerNode {
         args.addAll(List.of("--id", id, "--grpc-addr", grpc(), "--raft-addr", "127.0.0.1:" + raft));
         args.addAll(List.of(
                 "--http-addr", http(), "--data-dir", directory.resolve(id).toString()));
-        args.addAll(List.of("--set", "kafka-addr=" + kafka()));
+        args.addAll(List.of("--set", "kafka-addr=" + kafka(), "--set", "founding-wait=0ms"));
         if (STORAGE != null && settings.stream().noneMatch(s -> s.startsWith("storage="))) {
             args.addAll(List.of("--set", "storage=" + STORAGE));
         }

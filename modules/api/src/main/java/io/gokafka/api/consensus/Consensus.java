@@ -5,6 +5,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.storage.ReplicaStore;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -20,6 +21,13 @@ import java.util.function.Consumer;
 public interface Consensus extends AutoCloseable {
     /** Replaces the list of peers: all brokers of the cluster and their replication addresses, this broker included. */
     void updatePeers(Map<BrokerId, HostPort> peers);
+
+    /**
+     * Replaces the set of fenced data directories. A broker that runs on one of them ({@link ConsensusContext#directory}) is not
+     * reachable from now on, and its messages are dropped. Does not block for long. By default nobody is fenced: a plugin that keeps this
+     * default relies on operators never to start a replaced disk again.
+     */
+    default void fence(Set<UUID> directories) {}
 
     /** The brokers that are reachable now, this one included. */
     Set<BrokerId> reachable();

@@ -5,6 +5,8 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.security.Security;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * What a consensus plugin is given.
@@ -17,6 +19,7 @@ import java.util.Map;
  * @param durability what an acknowledgement means
  * @param settings the configuration, to be read through the plugin's own keys
  * @param security whether and how connections between brokers are encrypted
+ * @param directory identifies this broker's data directory, for {@link Consensus#fence}; empty when the broker cannot be fenced
  */
 public record ConsensusContext(
         String clusterId,
@@ -25,9 +28,22 @@ public record ConsensusContext(
         Map<BrokerId, HostPort> peers,
         Durability durability,
         Settings settings,
-        Security security) {
+        Security security,
+        Optional<UUID> directory) {
     public ConsensusContext {
         peers = Map.copyOf(peers);
+    }
+
+    /** Of a broker that cannot be fenced. */
+    public ConsensusContext(
+            String clusterId,
+            BrokerId self,
+            HostPort bindAddress,
+            Map<BrokerId, HostPort> peers,
+            Durability durability,
+            Settings settings,
+            Security security) {
+        this(clusterId, self, bindAddress, peers, durability, settings, security, Optional.empty());
     }
 
     /** Without security. */

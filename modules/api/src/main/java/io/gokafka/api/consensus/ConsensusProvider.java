@@ -1,6 +1,9 @@
 package io.gokafka.api.consensus;
 
+import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.security.Security;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -23,6 +26,17 @@ public interface ConsensusProvider {
      * @throws ConsensusException when the address cannot be bound; the message tells the operator why
      */
     Consensus start(ConsensusContext context);
+
+    /**
+     * Listens at the replication address of a broker that has no cluster yet, and tells whether a broker of any cluster connects. Blocks
+     * until then, for {@code atMost}, or until the thread is interrupted. The address is free again afterwards. Called before
+     * {@link #start}, perhaps by another thread.
+     *
+     * @return false also when the address cannot be bound, and by default
+     */
+    default boolean awaitPeer(HostPort bindAddress, Security security, Duration atMost) {
+        return false;
+    }
 
     /** Whether the plugin follows {@link ConsensusContext#security}. A broker with {@code security=required} refuses one that does not. */
     default boolean supportsSecurity() {

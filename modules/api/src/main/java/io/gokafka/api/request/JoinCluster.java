@@ -12,7 +12,8 @@ import java.util.UUID;
  * Makes a broker a member of the cluster, or brings its addresses up to date.
  *
  * @param id the broker that joins
- * @param directory identifies its data directory: the same id from another directory is refused
+ * @param directory identifies its data directory. A new, empty directory replaces the directory of a stopped member with the same id;
+ *     any other directory is refused
  * @param endpoints its advertised addresses, by name
  * @param clusterId the cluster that the data directory belongs to, if it does already
  * @param featureLevel the newest version of {@link Feature#LEVEL} that the broker knows: a cluster that uses a newer one refuses it

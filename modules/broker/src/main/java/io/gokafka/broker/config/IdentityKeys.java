@@ -5,6 +5,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.Racks;
 import io.gokafka.api.config.ConfigKey;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -58,9 +59,19 @@ public final class IdentityKeys {
             "join-addr",
             "",
             "host:port, comma separated",
-            "The gRPC or HTTP addresses of members of the cluster to join; one that answers is enough. Unset,"
-                    + " a new broker starts its own cluster. A member does not need this setting to rejoin.",
+            "The gRPC or HTTP addresses of brokers. A broker with an empty data directory joins the cluster of"
+                    + " any of them. Empty brokers that all list each other and themselves found a cluster together."
+                    + " Unset, an empty broker founds a cluster alone. A member does not need this setting to rejoin.",
             IdentityKeys::addresses);
+
+    public static final ConfigKey<Duration> FOUNDING_WAIT = ConfigKey.duration(
+            "founding-wait",
+            "1500ms",
+            Duration.ZERO,
+            Duration.ofMinutes(10),
+            "How long a broker with an empty data directory waits for a call from an existing cluster before it"
+                    + " founds a new one. Set 0ms only where no cluster can have used this broker's addresses, as in"
+                    + " tests.");
 
     public static final ConfigKey<Map<BrokerId, HostPort>> RAFT_PEERS = new ConfigKey<>(
             "raft-peers",
@@ -91,6 +102,7 @@ public final class IdentityKeys {
                 HTTP_ADDR,
                 HTTP_ADVERTISED_ADDR,
                 JOIN_ADDR,
+                FOUNDING_WAIT,
                 RAFT_PEERS,
                 RACK);
     }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -178,6 +179,15 @@ public final class DataDirectory implements AutoCloseable {
     /** Identifies the directory, for as long as it exists. */
     public UUID directoryId() {
         return directoryId;
+    }
+
+    /** Takes the id out of the lock file. A directory that is emptied except for that hidden file then gets a new id. */
+    public void forgetId() {
+        try {
+            Objects.requireNonNull(lockChannel).truncate(0);
+        } catch (IOException e) {
+            throw DiskFault.orMistake(path.resolve(LOCK_FILE) + " cannot be written: " + e, e);
+        }
     }
 
     /** Who the directory belongs to; empty when it is new. */

@@ -116,6 +116,11 @@ public final class IdentityFile {
                 "peers=" + peers,
                 "begun=" + identity.begun(),
                 "");
+        replace(file, text);
+    }
+
+    /** Replaces a small file atomically; durable when it returns. */
+    static void replace(Path file, String text) {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try {
             writeSynced(temporary, text);

@@ -72,13 +72,26 @@ public final class StatusHandler implements HttpHandler {
                                         && security.rights().has(client, Right.topic(Operation.DESCRIBE, topic)))));
     }
 
-    private static HttpAnswer document(HttpRequest request, ClusterView cluster) {
+    private HttpAnswer document(HttpRequest request, ClusterView cluster) {
         Map<String, String> parameters = request.parameters();
         boolean wantsText = parameters.containsKey("format")
                 ? parameters.get("format").equals("text")
                 : request.header("accept").toLowerCase(Locale.ROOT).startsWith("text/plain");
         return wantsText
-                ? HttpAnswer.ok(ClusterDocument.lines(cluster, parameters.getOrDefault("transport", DEFAULT_TRANSPORT)))
+                ? HttpAnswer.ok(ClusterDocument.lines(
+                        withSelf(cluster), parameters.getOrDefault("transport", DEFAULT_TRANSPORT)))
                 : HttpAnswer.json(HttpAnswer.OK, ClusterDocument.json(cluster));
+    }
+
+    /** A broker that knows no members names itself, so that brokers can found a cluster by their HTTP addresses. */
+    private ClusterView withSelf(ClusterView cluster) {
+        return cluster.brokers().isEmpty()
+                ? new ClusterView(
+                        cluster.clusterId(),
+                        cluster.self(),
+                        cluster.metadataLeader(),
+                        source.self().stream().toList(),
+                        cluster.topics())
+                : cluster;
     }
 }

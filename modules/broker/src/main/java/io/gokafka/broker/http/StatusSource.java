@@ -1,5 +1,6 @@
 package io.gokafka.broker.http;
 
+import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.RequestException;
 import java.util.Optional;
 
@@ -15,6 +16,11 @@ public interface StatusSource {
 
     /** The cluster as this broker knows it. */
     ClusterView cluster();
+
+    /** This broker with its addresses, once it listens on all of them. */
+    default Optional<BrokerInfo> self() {
+        return Optional.empty();
+    }
 
     /**
      * Answers any other path; empty when there is nothing. Unlike the methods above, it may wait.

@@ -82,6 +82,7 @@ final class BrokerCore implements AutoCloseable {
     private final Peers peers;
     private final BrokerSecurity security;
     private final TopicIndex topics;
+    private final ClientTransport connections;
 
     BrokerCore(
             BrokerConfig config,
@@ -95,6 +96,7 @@ final class BrokerCore implements AutoCloseable {
             BrokerSecurity security) {
         this.security = security;
         this.topics = topics;
+        this.connections = connections;
         this.config = config;
         this.plugins = plugins;
         this.identity = identity;
@@ -121,6 +123,7 @@ final class BrokerCore implements AutoCloseable {
     void start(
             DataDirectory directory,
             Map<String, HostPort> endpoints,
+            PeerAnswers answers,
             StatusView status,
             BrokerFeature.Instance features,
             RunningBroker running,
@@ -128,7 +131,11 @@ final class BrokerCore implements AutoCloseable {
         ClusterDirectory cluster = new ClusterDirectory(config.id(), identity.clusterId(), metadata, hosted, consensus);
         status.wire(cluster, metadata, hosted);
         topics.adviseBy(cluster);
+        parts.add("fencing", new Fencing(directory, identity.clusterId(), metadata, consensus, answers, running));
         openMetadata(directory, running);
+        parts.add(
+                "member contacts",
+                new MemberContacts(cluster, metadata, answers, peers.transport(), connections, config.joinAddresses()));
 
         KernelServices kernel = KernelServices.of(version, cluster, peers, space, security, router);
         parts.add("leader reports", kernel.reports());
@@ -150,6 +157,7 @@ final class BrokerCore implements AutoCloseable {
         }
         status.serve(installed.routes());
         register(directory, endpoints, kernel, status, running);
+        var _ = running.ready().thenRun(() -> answers.member(identity.clusterId(), List.of()));
         parts.add("orphan search", Worker.start("orphans", ORPHAN_SEARCH, () -> deleteOrphans(host)));
     }
 

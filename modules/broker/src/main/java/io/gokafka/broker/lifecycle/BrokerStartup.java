@@ -7,6 +7,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Tls;
@@ -21,6 +22,7 @@ import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.datadir.DataDirectory;
+import io.gokafka.broker.datadir.FoundersFile;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.http.HttpServer;
@@ -33,6 +35,7 @@ import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.security.OpenPorts;
 import java.lang.System.Logger.Level;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +44,7 @@ import java.util.Optional;
 
 /**
  * Starts a broker, in this order: configuration, plugins and features; the data directory's lock; listeners (so that an address in use stops the
- * start before anything is changed; they refuse requests until the end); the cluster's identity, by joining if need be; storage and
+ * start before anything is changed; they refuse requests until the end); the cluster's identity, by joining or founding if need be ({@link ClusterEntry}); storage and
  * consensus; and the core on top ({@link BrokerCore}).
  */
 public final class BrokerStartup {
@@ -51,6 +54,7 @@ public final class BrokerStartup {
     private final BrokerConfig config;
     private final String version;
     private final List<BrokerFeature> features;
+    private final PeerAnswers answers;
     private final Closer parts = new Closer();
     private final RequestRouter router = new RequestRouter();
     private final TopicIndex topics = new TopicIndex();
@@ -59,6 +63,7 @@ public final class BrokerStartup {
     private BrokerStartup(LoadedPlugins plugins, List<BrokerFeature> features, String version) {
         this.plugins = plugins;
         this.config = BrokerConfig.from(plugins.settings());
+        this.answers = new PeerAnswers(config.id());
         this.version = version;
         this.features = features;
     }
@@ -95,22 +100,31 @@ public final class BrokerStartup {
                 parts.add("security", new BrokerSecurity(plugins.settings(), router::isOpen, InstantSource.system()));
         features.forEach(feature -> feature.addRules(security.featureRules()));
         FeatureList instances = FeatureList.create(features, plugins.settings(), topics);
+        directory.identity().ifPresent(known -> {
+            Fencing.refuseFenced(directory, known);
+            announce(directory, known);
+        });
+        answers.addTo(router);
+        FormerPeers formerPeers = parts.add("former peers", formerPeers(directory, security.ports()));
         listen(status, security, instances);
+        BrokerInfo info = new BrokerInfo(self, 0, endpoints, true);
+        status.listening(info);
+        answers.listening(new DescribeFounding.Founder(self, directory.directoryId(), endpoints));
         ClientTransport connections = parts.add("connections", plugins.connect(security.toPeers()));
-        Identity identity = identity(directory, connections, security.toPeers());
+        Identity identity = identity(directory, connections, security.toPeers(), formerPeers);
         Storage storage = parts.add(
                 "storage",
                 new StorageRepair(directory, identity, Clock.systemUTC())
                         .open(folder -> plugins.storage()
                                 .open(new StorageContext(folder, plugins.settings(), Clock.systemUTC()))));
         Consensus consensus = parts.add("consensus", instances.watch(startConsensus(identity, security.ports())));
-        BrokerInfo info = new BrokerInfo(self, 0, endpoints, true);
         RunningBroker running = new RunningBroker(info, config.dataDirectory(), parts);
         BrokerCore core =
                 new BrokerCore(config, plugins, identity, storage, consensus, connections, router, topics, security);
         parts.add("core", core);
         directory.store(identity); // of a new cluster only now: a start that has failed by here founds none
-        core.start(directory, endpoints, status, instances, running, version);
+        announce(directory, identity);
+        core.start(directory, endpoints, answers, status, instances, running, version);
         LOG.log(Level.INFO, "broker {0} of cluster {1} runs: {2}", self, identity.clusterId(), endpoints);
         return running;
     }
@@ -142,7 +156,23 @@ public final class BrokerStartup {
         endpoints.put(BrokerInfo.RAFT, config.listeners().raftAdvertised());
     }
 
-    private Identity identity(DataDirectory directory, ClientTransport connections, Optional<Tls> tls)
+    private void announce(DataDirectory directory, Identity stored) {
+        answers.member(stored.clusterId(), FoundersFile.read(directory, stored));
+    }
+
+    /** Without join-addr, the wait runs beside the start of the listeners. */
+    private FormerPeers formerPeers(DataDirectory directory, Security security) {
+        Duration wait = plugins.settings().get(IdentityKeys.FOUNDING_WAIT);
+        FormerPeers formerPeers = new FormerPeers(
+                wait, () -> plugins.consensus().awaitPeer(config.listeners().raft(), security, wait), answers);
+        if (directory.identity().isEmpty() && config.joinAddresses().isEmpty()) {
+            formerPeers.listen();
+        }
+        return formerPeers;
+    }
+
+    private Identity identity(
+            DataDirectory directory, ClientTransport connections, Optional<Tls> tls, FormerPeers formerPeers)
             throws InterruptedException {
         String storage = config.plugins().storage();
         if (directory.identity().isPresent()) {
@@ -159,19 +189,20 @@ public final class BrokerStartup {
             return known;
         }
         ClusterJoin join = new ClusterJoin(
-                config.id(),
-                storage,
-                endpoints,
-                plugins.betweenBrokers().name(),
-                directory.directoryId(),
-                ClusterJoin.PATIENCE,
-                plugins.settings().get(IdentityKeys.RACK));
-        if (config.joinAddresses().isEmpty()) {
-            return join.bootstrap();
+                answers.describe().broker(), plugins.settings().get(IdentityKeys.RACK), storage, connections);
+        JoinAddresses addresses = new JoinAddresses(
+                config.joinAddresses(), answers, plugins.betweenBrokers().name(), connections, tls);
+        ClusterEntry.Entered entered =
+                new ClusterEntry(answers, addresses, formerPeers, join, ClusterEntry.PATIENCE).enter();
+        Identity identity = entered.identity();
+        if (!entered.founders().isEmpty()) {
+            FoundersFile.write(directory, identity.clusterId(), entered.founders());
         }
-        Identity joined = join.join(config.joinAddresses(), connections, tls);
-        directory.store(joined); // at once: the cluster counts on it
-        return joined;
+        if (identity.begun() || !entered.founders().isEmpty()) {
+            directory.store(identity); // at once: other brokers count on it
+            announce(directory, identity);
+        }
+        return identity;
     }
 
     private Consensus startConsensus(Identity identity, Security security) {
@@ -186,6 +217,7 @@ public final class BrokerStartup {
                         peers,
                         config.durability(),
                         plugins.settings(),
-                        security));
+                        security,
+                        Optional.of(identity.directory())));
     }
 }

@@ -4,139 +4,98 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.DescribeFounding.Founder;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
+import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Tls;
+import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.datadir.Identity;
-import io.gokafka.broker.http.HttpBootstrap;
+import io.gokafka.broker.metadata.Controller;
 import io.gokafka.broker.state.FeatureLevel;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * A new broker's way into a cluster: asks the members that it was told of until one takes it in.
+ * Makes the identity of a broker with an empty disk: as a founder, or from the answer of the cluster that takes the broker in.
  *
  * <p>Threading: for one thread; blocks.
  */
 final class ClusterJoin {
-    private static final System.Logger LOG = System.getLogger(ClusterJoin.class.getName());
-    static final Duration PATIENCE = Duration.ofSeconds(30);
-
     private static final Duration ONE_TRY = Duration.ofSeconds(20);
-    private static final Duration PAUSE = Duration.ofMillis(300);
 
     private final BrokerId self;
     private final String storage;
-    private final Map<String, HostPort> endpoints;
-    private final String transport;
-    private final UUID directory;
-    private final Duration patience;
-    private final Optional<String> rack;
+    private final JoinCluster request;
+    private final ClientTransport connections;
 
-    ClusterJoin(
-            BrokerId self,
-            String storage,
-            Map<String, HostPort> endpoints,
-            String transport,
-            UUID directory,
-            Duration patience,
-            Optional<String> rack) {
-        this.rack = rack;
-        this.self = self;
+    ClusterJoin(Founder broker, Optional<String> rack, String storage, ClientTransport connections) {
+        this.self = broker.id();
         this.storage = storage;
-        this.endpoints = endpoints;
-        this.transport = transport;
-        this.directory = directory;
-        this.patience = patience;
+        this.request = new JoinCluster(
+                self, broker.directory(), broker.endpoints(), Optional.empty(), FeatureLevel.NEWEST.number(), rack);
+        this.connections = connections;
     }
 
-    /** The identity of the first broker of a new cluster. */
+    /** The identity of a broker that founds a cluster alone. */
     Identity bootstrap() {
-        HostPort raft = Objects.requireNonNull(endpoints.get(BrokerInfo.RAFT));
-        return new Identity(UUID.randomUUID().toString(), self, directory, storage, List.of(self), Map.of(self, raft));
+        return bootstrap(
+                UUID.randomUUID().toString(), List.of(new Founder(self, request.directory(), request.endpoints())));
+    }
+
+    /** The identity of one of a cluster's founders. The founders vote on the metadata from its first entry on. */
+    Identity bootstrap(String clusterId, List<Founder> founders) {
+        List<BrokerId> voters =
+                founders.stream().map(Founder::id).limit(Controller.MAX_VOTERS).toList();
+        Map<BrokerId, HostPort> peers = founders.stream()
+                .collect(Collectors.toMap(
+                        Founder::id,
+                        founder -> Objects.requireNonNull(founder.endpoints().get(BrokerInfo.RAFT))));
+        return new Identity(clusterId, self, request.directory(), storage, voters, peers);
     }
 
     /**
-     * Joins through one of some addresses, HTTP or the transport's.
+     * Asks one member to take this broker in.
      *
      * @throws ConfigException when the cluster refuses
-     * @throws RequestException when nobody takes it in in time; the same may succeed later
+     * @throws RequestException when another try may succeed
      */
-    Identity join(List<HostPort> addresses, ClientTransport connections, Optional<Tls> tls)
-            throws InterruptedException {
-        JoinCluster request =
-                new JoinCluster(self, directory, endpoints, Optional.empty(), FeatureLevel.NEWEST.number(), rack);
-        long deadline = System.nanoTime() + patience.toNanos();
-        String problem = "nobody answered";
-        while (System.nanoTime() < deadline) {
-            for (HostPort address : addresses) {
-                try {
-                    return ask(
-                            HttpBootstrap.addresses(address, transport, tls).orElse(List.of(address)),
-                            request,
-                            connections);
-                } catch (RequestException e) {
-                    if (!isWorthAnotherTry(e.code())) {
-                        throw new ConfigException("cannot join the cluster at " + address + ": " + e.getMessage());
-                    }
-                    String now = address + ": " + e.getMessage();
-                    if (!now.equals(problem)) {
-                        LOG.log(Level.INFO, "not joined yet, trying again: {0}", now);
-                    }
-                    problem = now;
-                }
-            }
-            Thread.sleep(PAUSE);
-        }
-        throw new RequestException(
-                ErrorCode.TIMEOUT,
-                "cannot join a cluster within " + patience.toSeconds() + " s (" + problem
-                        + "): --join-addr names the client or HTTP address of a running member");
-    }
-
-    private Identity ask(List<HostPort> targets, JoinCluster request, ClientTransport connections)
-            throws InterruptedException {
-
-        RequestException last =
-                new RequestException(ErrorCode.UNAVAILABLE, "the cluster has no " + transport + " address");
-        for (HostPort target : targets) {
-            try {
-                return identity(request, submit(target, request, connections));
-            } catch (RequestException e) {
-                if (!isWorthAnotherTry(e.code())) {
-                    throw e;
-                }
-                last = e;
-            }
-        }
-        throw last;
-    }
-
-    private static JoinCluster.Result submit(HostPort target, JoinCluster request, ClientTransport connections)
-            throws InterruptedException {
+    Identity through(HostPort member) throws InterruptedException {
         try {
-            return connections
-                    .broker(target)
-                    .submit(request, RequestContext.LOCAL)
-                    .get(ONE_TRY.toMillis(), TimeUnit.MILLISECONDS);
+            return identity(submit(connections, member, request, ONE_TRY));
+        } catch (RequestException e) {
+            if (isWorthAnotherTry(e.code())) {
+                throw e;
+            }
+            throw new ConfigException("cannot join the cluster at " + member + ": " + e.getMessage());
+        }
+    }
+
+    /** Asks a broker by its address, and waits. Throws {@link RequestException} for every failure. */
+    static <R extends Response> R submit(
+            ClientTransport connections, HostPort target, Request<R> request, Duration atMost)
+            throws InterruptedException {
+        CompletableFuture<R> answer = connections.broker(target).submit(request, RequestContext.LOCAL);
+        try {
+            return answer.get(atMost.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RequestException refused
                     ? refused
                     : new RequestException(ErrorCode.UNAVAILABLE, String.valueOf(e.getCause()));
         } catch (TimeoutException e) {
-            throw new RequestException(ErrorCode.TIMEOUT, "no answer within " + ONE_TRY.toSeconds() + " s");
+            answer.cancel(true);
+            throw new RequestException(ErrorCode.TIMEOUT, "no answer within " + atMost.toSeconds() + " s");
         }
     }
 
@@ -145,7 +104,7 @@ final class ClusterJoin {
         return code.isRetriable() || code == ErrorCode.INTERNAL;
     }
 
-    private Identity identity(JoinCluster request, JoinCluster.Result joined) {
+    private Identity identity(JoinCluster.Result joined) {
         Map<BrokerId, HostPort> peers = joined.brokers().stream()
                 .filter(b -> b.endpoint(BrokerInfo.RAFT).isPresent())
                 .collect(Collectors.toMap(

@@ -4,10 +4,12 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.datadir.DataDirectory;
+import io.gokafka.broker.datadir.FoundersFile;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
@@ -35,6 +37,7 @@ final class Membership implements AutoCloseable {
     private final DataDirectory directory;
     private final Map<String, HostPort> endpoints;
     private final Optional<String> rack;
+    private final List<DescribeFounding.Founder> founders;
     private final ClusterMetadata metadata;
     private final Consensus consensus;
     private final MetadataLeader leader;
@@ -52,6 +55,7 @@ final class Membership implements AutoCloseable {
             Optional<String> rack) {
         this.rack = rack;
         this.directory = directory;
+        this.founders = FoundersFile.read(directory, directory.identity().orElseThrow());
         this.endpoints = Map.copyOf(endpoints);
         this.metadata = metadata;
         this.consensus = consensus;
@@ -105,7 +109,7 @@ final class Membership implements AutoCloseable {
         try {
             JoinCluster.Result joined = leader.applyRepeatable(
                     request,
-                    () -> metadata.join(request)
+                    () -> joinHere(request)
                             .thenApply(index ->
                                     new JoinCluster.Result(identity.clusterId(), List.of(), metadata.voters(), index)));
             metadata.heardOf(joined.metadataIndex());
@@ -124,6 +128,13 @@ final class Membership implements AutoCloseable {
         } catch (CompletionException e) {
             LOG.log(Level.INFO, "waiting for the cluster: {0}", e.getCause());
         }
+    }
+
+    /** Of several founders, the first leader makes all of them members. */
+    private CompletableFuture<Long> joinHere(JoinCluster request) {
+        return founders.isEmpty()
+                ? metadata.join(request)
+                : metadata.found(founders).thenCompose(_ -> metadata.join(request));
     }
 
     private String adviceWhenAlone() {

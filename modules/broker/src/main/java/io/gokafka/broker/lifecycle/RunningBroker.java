@@ -1,6 +1,7 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.config.ConfigException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -51,12 +52,24 @@ public final class RunningBroker implements AutoCloseable {
     void fail(Throwable fault) {
         if (closing.compareAndSet(false, true)) {
             LOG.log(Level.ERROR, "the broker stops: " + fault.getMessage(), fault);
-            Thread.ofPlatform().name("broker-stop").start(() -> {
-                parts.close();
-                ready.completeExceptionally(fault);
-                terminated.completeExceptionally(fault);
-            });
+            endWith(fault);
         }
+    }
+
+    /** As {@link #fail}, when the cluster refuses the broker. That is no fault of the broker, so the log gets no stack trace. */
+    void refuse(ConfigException why) {
+        if (closing.compareAndSet(false, true)) {
+            LOG.log(Level.WARNING, "the broker stops: {0}", why.getMessage());
+            endWith(why);
+        }
+    }
+
+    private void endWith(Throwable fault) {
+        Thread.ofPlatform().name("broker-stop").start(() -> {
+            parts.close();
+            ready.completeExceptionally(fault);
+            terminated.completeExceptionally(fault);
+        });
     }
 
     /** Ends the broker in good order, because it has nothing to do any more; on a thread of its own, as {@link #fail} does. */

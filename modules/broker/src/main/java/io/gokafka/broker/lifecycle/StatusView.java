@@ -1,6 +1,7 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.broker.extension.HttpRoutes;
 import io.gokafka.broker.hosting.Absence;
@@ -27,12 +28,22 @@ final class StatusView implements StatusSource {
     private record Sources(ClusterDirectory directory, ClusterMetadata metadata, HostedPartitions hosted) {}
 
     private final BrokerId self;
+    private volatile Optional<BrokerInfo> info = Optional.empty();
     private volatile @Nullable Sources sources;
     private volatile @Nullable List<HttpRoutes> routes;
     private volatile Readiness readiness = new Readiness.NotReady("starting up");
 
     StatusView(BrokerId self) {
         this.self = self;
+    }
+
+    void listening(BrokerInfo broker) {
+        info = Optional.of(broker);
+    }
+
+    @Override
+    public Optional<BrokerInfo> self() {
+        return info;
     }
 
     void wire(ClusterDirectory directory, ClusterMetadata metadata, HostedPartitions hosted) {

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.Racks;
+import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
@@ -14,6 +15,7 @@ import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.LeaderChanged;
 import io.gokafka.broker.metadata.ClusterRecord.ProducerIdsTaken;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +36,30 @@ final class ClusterDecisions {
 
     private ClusterDecisions() {}
 
+    /**
+     * Makes all founders members at once, unless the cluster has members. Brokers that found a cluster together know the level that
+     * replaces a lost disk. The level could not be raised later while a founder's disk is lost.
+     */
+    static Decision<Boolean> found(ClusterState state, List<DescribeFounding.Founder> founders) {
+        if (!state.view().brokers().isEmpty()) {
+            return Decision.unchanged(false);
+        }
+        List<ClusterRecord> changes = new ArrayList<>();
+        for (DescribeFounding.Founder founder : founders) {
+            checkEndpoints(founder.endpoints());
+            int number = state.nextNumber() + changes.size();
+            changes.add(new BrokerRegistered(founder.id(), number, founder.directory(), founder.endpoints(), false));
+        }
+        changes.add(new ClusterRecord.LevelRaised(FeatureLevel.OPERATIONS));
+        return decision(changes, true);
+    }
+
     /** A broker joins, or brings its addresses up to date. */
     static Decision<Boolean> join(ClusterState state, JoinCluster request) {
         LevelDecisions.checkJoin(state, request);
         checkEndpoints(request.endpoints());
         ClusterImage image = state.view();
+        ReplacementDecisions.refuseFenced(image, request);
         Optional<BrokerRegistered> present = image.broker(request.id());
         if (present.isPresent() && !present.get().directory().equals(request.directory())) {
             throw new RequestException(
@@ -70,7 +91,7 @@ final class ClusterDecisions {
         return decision(changes, true);
     }
 
-    private static List<ClusterRecord> rackChange(ClusterImage image, JoinCluster request) {
+    static List<ClusterRecord> rackChange(ClusterImage image, JoinCluster request) {
         if (!request.rack().map(Racks::isName).orElse(true)) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "a rack's name has 1 to 128 characters and no control character");
@@ -93,7 +114,7 @@ final class ClusterDecisions {
     }
 
     /** Every member stores and uses them. */
-    private static void checkEndpoints(Map<String, HostPort> endpoints) {
+    static void checkEndpoints(Map<String, HostPort> endpoints) {
         if (!endpoints.containsKey(BrokerInfo.RAFT)) {
             throw new RequestException(ErrorCode.INVALID_REQUEST, "a broker needs a raft address to join a cluster");
         }

@@ -17,6 +17,7 @@ import java.util.UUID;
  * @param topicNames the names of these topics by their ids
  * @param leaders who was last reported to lead a partition
  * @param nextProducerId the lowest producer id that is not given away
+ * @param fenced the data directories that were replaced by empty ones, oldest first
  * @param level what brokers may write into replicated logs
  * @param secret by what brokers know each other; empty before the level that brings it
  * @param groupConfigs what is set for consumer groups, by their names; none is empty
@@ -29,6 +30,7 @@ public record ClusterImage(
         Map<UUID, String> topicNames,
         Map<PartitionKey, Leader> leaders,
         long nextProducerId,
+        List<UUID> fenced,
         FeatureLevel level,
         Optional<ClusterSecret> secret,
         Map<String, Map<String, String>> groupConfigs,
@@ -51,6 +53,7 @@ public record ClusterImage(
                 topicNames,
                 leaders,
                 nextProducerId,
+                List.of(),
                 FeatureLevel.BASE,
                 Optional.empty(),
                 Map.of(),

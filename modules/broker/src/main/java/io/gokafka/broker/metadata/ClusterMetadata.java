@@ -12,6 +12,7 @@ import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.ListReassignments;
@@ -35,6 +36,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
@@ -229,9 +231,22 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link ClusterDecisions#join}. */
     public CompletableFuture<Long> join(JoinCluster request) {
-        return decide(state -> ClusterDecisions.join(state, request))
-                .thenCompose(
-                        done -> life.machine().readConfirmed(state -> replica().commitIndex()));
+        return commitIndexAfter(decide(state -> ClusterDecisions.join(state, request)));
+    }
+
+    /** See {@link ReplacementDecisions#replace}. */
+    public CompletableFuture<Long> replace(JoinCluster request, UUID stopped) {
+        return commitIndexAfter(decide(state -> ReplacementDecisions.replace(state, request, stopped)));
+    }
+
+    /** See {@link ClusterDecisions#found}. */
+    public CompletableFuture<Boolean> found(List<DescribeFounding.Founder> founders) {
+        return decide(state -> ClusterDecisions.found(state, founders));
+    }
+
+    private CompletableFuture<Long> commitIndexAfter(CompletableFuture<Boolean> change) {
+        return change.thenCompose(
+                _ -> life.machine().readConfirmed(_ -> replica().commitIndex()));
     }
 
     /** See {@link TopicDecisions#create}. */

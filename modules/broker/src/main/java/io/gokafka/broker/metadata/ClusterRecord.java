@@ -30,6 +30,9 @@ public sealed interface ClusterRecord {
         }
     }
 
+    /** A member's data directory was replaced by an empty one, and must never take part again. */
+    record DirectoryFenced(UUID directory) implements ClusterRecord {}
+
     /** A broker is no member any more. */
     record BrokerRemoved(BrokerId id) implements ClusterRecord {}
 

@@ -75,6 +75,10 @@ final class ClusterRecordCodec {
                 out.writeBoolean(r.draining());
                 yield RecordKind.BROKER_REGISTERED;
             }
+            case ClusterRecord.DirectoryFenced r -> {
+                writeUuid(out, r.directory());
+                yield RecordKind.DIRECTORY_FENCED;
+            }
             case BrokerRemoved r -> {
                 out.writeUTF(r.id().value());
                 yield RecordKind.BROKER_REMOVED;
@@ -152,6 +156,7 @@ final class ClusterRecordCodec {
         return switch (kind) {
             case BROKER_REGISTERED ->
                 new BrokerRegistered(readId(in), in.readInt(), readUuid(in), readEndpoints(in), in.readBoolean());
+            case DIRECTORY_FENCED -> new ClusterRecord.DirectoryFenced(readUuid(in));
             case BROKER_REMOVED -> new BrokerRemoved(readId(in));
             case TOPIC_CREATED -> readTopic(in);
             case PARTITIONS_ADDED -> new PartitionsAdded(readUuid(in), in.readInt(), readVoters(in));

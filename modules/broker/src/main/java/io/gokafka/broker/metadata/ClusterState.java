@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,7 @@ public final class ClusterState implements ReplicatedState {
     private final GroupConfigs groupConfigs = new GroupConfigs();
     private final SecurityState security = new SecurityState();
     private final Map<BrokerId, String> racks = new HashMap<>();
+    private List<UUID> fenced = List.of();
     private FeatureLevel level = FeatureLevel.BASE;
     private @Nullable ClusterSecret secret;
     private long nextProducerId;
@@ -92,6 +94,7 @@ public final class ClusterState implements ReplicatedState {
                     Map.copyOf(names),
                     Map.copyOf(leaders),
                     nextProducerId,
+                    fenced,
                     level,
                     Optional.ofNullable(secret),
                     groupConfigs.view(),
@@ -114,6 +117,9 @@ public final class ClusterState implements ReplicatedState {
                 brokers.put(r.id(), r);
                 lastNumber = Math.max(lastNumber, r.number());
             }
+            case ClusterRecord.DirectoryFenced r ->
+                fenced = ReplacementDecisions.latest(
+                        Stream.concat(fenced.stream(), Stream.of(r.directory())).toList());
             case BrokerRemoved r -> {
                 brokers.remove(r.id());
                 racks.remove(r.id());
@@ -176,6 +182,7 @@ public final class ClusterState implements ReplicatedState {
         if (level != FeatureLevel.BASE) {
             records.add(new LevelRaised(level));
         }
+        fenced.forEach(directory -> records.add(new ClusterRecord.DirectoryFenced(directory)));
         if (secret != null) {
             records.add(new SecretSet(secret));
         }
@@ -198,6 +205,7 @@ public final class ClusterState implements ReplicatedState {
     @Override
     public void restore(byte[] image) {
         brokers.clear();
+        fenced = List.of();
         topics.clear();
         names.clear();
         leaders.clear();

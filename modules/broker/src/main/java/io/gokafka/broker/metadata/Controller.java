@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Controller implements AutoCloseable {
     /** More voters than this make the metadata slower, not safer; further brokers learn it without a vote. */
-    static final int MAX_VOTERS = 7;
+    public static final int MAX_VOTERS = 7;
 
     private static final System.Logger LOG = System.getLogger(Controller.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(2);

@@ -2,12 +2,14 @@ package io.gokafka.broker.plugin;
 
 import static io.gokafka.broker.plugin.PluginContext.withContextLoader;
 
+import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.security.ClientSecurity;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageInspection;
@@ -17,6 +19,7 @@ import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.api.transport.TransportProvider;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,6 +63,11 @@ final class InContext {
         @Override
         public Consensus start(ConsensusContext context) {
             return withContextLoader(plugin, () -> plugin.start(context));
+        }
+
+        @Override
+        public boolean awaitPeer(HostPort bindAddress, Security security, Duration atMost) {
+            return withContextLoader(plugin, () -> plugin.awaitPeer(bindAddress, security, atMost));
         }
 
         @Override

@@ -26,6 +26,7 @@ final class ClusterHandlers {
     private final TopicCreation creation;
     private final InternalTopics internalTopics;
     private final BrokerRemoval removal;
+    private final BrokerReplacement replacement;
     private final ClusterDirectory directory;
 
     ClusterHandlers(KernelServices kernel, BrokerRemoval removal) {
@@ -34,6 +35,7 @@ final class ClusterHandlers {
         this.creation = kernel.topicCreation();
         this.internalTopics = kernel.internalTopics();
         this.removal = removal;
+        this.replacement = new BrokerReplacement(kernel);
         this.directory = kernel.directory();
     }
 
@@ -90,7 +92,8 @@ final class ClusterHandlers {
                             + directory.clusterId()
                             + ": give it an empty data directory, or the address of its own cluster");
         });
-        return metadata.join(request)
+        return replacement
+                .join(request)
                 .thenApply(index ->
                         new JoinCluster.Result(directory.clusterId(), directory.brokers(), metadata.voters(), index));
     }

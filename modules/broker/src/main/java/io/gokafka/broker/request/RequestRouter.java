@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +23,11 @@ import org.jspecify.annotations.Nullable;
  * The broker as transports see it: finds the handler of a request, and turns whatever goes wrong into a {@link RequestException}.
  *
  * <p>Threading: safe for use by several threads. Until {@link #open} and after {@link #close} all requests are refused with
- * {@code UNAVAILABLE}: so transports can listen before the broker is ready.
+ * {@code UNAVAILABLE}: so transports can listen before the broker is ready. The {@linkplain #addEarly early} requests are exempt.
  */
 public final class RequestRouter implements Requests {
     private final Map<Class<?>, Handler<?, ?>> handlers = new HashMap<>();
+    private final Map<Class<?>, Handler<?, ?>> early = new ConcurrentHashMap<>();
     private volatile @Nullable Failures failures;
     private volatile Supplier<List<Feature>> features = List::of;
     private boolean closed;
@@ -52,6 +54,12 @@ public final class RequestRouter implements Requests {
         }
         Handler<Q, R> both = (request, context) -> (applies.test(request) ? handler : others).handle(request, context);
         handlers.put(kind, both);
+    }
+
+    /** Adds a handler that also answers while the broker starts or stops. It must not block, and fails only with {@link RequestException}. */
+    public <Q extends Request<R>, R extends Response> void addEarly(Class<Q> kind, Handler<Q, R> handler) {
+        add(kind, handler);
+        early.put(kind, handler);
     }
 
     /** The kinds of requests that have a handler. */
@@ -97,7 +105,7 @@ public final class RequestRouter implements Requests {
     public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
         Failures mapping = failures;
         if (mapping == null) {
-            return CompletableFuture.failedFuture(new RequestException(ErrorCode.UNAVAILABLE, refusal));
+            return whileClosed(request, context);
         }
         CompletableFuture<R> answer;
         try {
@@ -127,6 +135,21 @@ public final class RequestRouter implements Requests {
             }
         });
         return mapped;
+    }
+
+    @SuppressWarnings("unchecked") // addEarly() pairs each kind with a handler of its type
+    private <R extends Response> CompletableFuture<R> whileClosed(Request<R> request, RequestContext context) {
+        Handler<Request<R>, R> handler = (Handler<Request<R>, R>) early.get(request.getClass());
+        try {
+            if (handler != null) {
+                return handler.handle(request, context);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RequestException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return CompletableFuture.failedFuture(new RequestException(ErrorCode.UNAVAILABLE, refusal));
     }
 
     @SuppressWarnings("unchecked") // add() pairs each kind with a handler of its type

@@ -21,11 +21,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +37,7 @@ final class BrokerStartupTest {
     private Path folder;
 
     private final Plugins plugins = Plugins.discover(List.of());
-    private final List<RunningBroker> brokers = new ArrayList<>();
+    private final List<RunningBroker> brokers = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void close() {
@@ -89,6 +90,24 @@ final class BrokerStartupTest {
         again.forEach(broker -> Await.result(broker.ready()));
     }
 
+    /** By an HTTP address, and by a name that the broker does not advertise. */
+    @Test
+    void emptyBrokersWithOneListFoundOneClusterAndRefuseASecondProcessWithAName() throws IOException {
+        String http = "127.0.0.1:" + FreePorts.next();
+        int grpc = FreePorts.next();
+        String list = http + ",localhost:" + grpc;
+        CompletableFuture<RunningBroker> first = CompletableFuture.supplyAsync(
+                () -> ready("node1", FreePorts.next(), "join-addr", list, "http-addr", http),
+                Thread.ofVirtual()::start);
+        ready("node2", FreePorts.next(), "join-addr", list, "grpc-addr", "127.0.0.1:" + grpc);
+        Await.result(first);
+        assertEquals(clusterOf("node1"), clusterOf("node2"));
+
+        String twin = folder.resolve("twin").toString();
+        String refusal = refusal("node2", FreePorts.next(), "join-addr", list, "data-dir", twin);
+        assertTrue(refusal.contains("belongs to the cluster already, and that broker runs"), refusal);
+    }
+
     /** Else whoever looks after the process would not start it again. */
     @Test
     void storageThatFailsIsNoMistakeOfTheConfiguration() throws IOException {
@@ -117,9 +136,10 @@ final class BrokerStartupTest {
                 "grpc-addr", "127.0.0.1:0",
                 "http-addr", "127.0.0.1:0",
                 "transports", "grpc",
+                "founding-wait", "0ms",
                 "shutdown-timeout", "0ms"));
-        if (keyAndValue.length > 0) {
-            settings.put(keyAndValue[0], keyAndValue[1]);
+        for (int i = 0; i < keyAndValue.length; i += 2) {
+            settings.put(keyAndValue[i], keyAndValue[i + 1]);
         }
         RunningBroker broker = BrokerStartup.start(
                 ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, BuiltInFeatures.all(), "test");

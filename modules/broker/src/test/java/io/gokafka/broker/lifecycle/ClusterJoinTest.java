@@ -9,6 +9,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.Request;
@@ -32,21 +33,31 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ClusterJoinTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final BrokerId SELF = new BrokerId("node1");
     private static final Map<String, HostPort> ENDPOINTS = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", 19_092));
 
     private static final JoinCluster.Result ANSWER =
             new JoinCluster.Result("cluster", List.of(new BrokerInfo(SELF, 1, ENDPOINTS, true)), List.of(SELF), 1);
 
-    private final ClusterJoin join = join(Duration.ofSeconds(30));
-
-    private static ClusterJoin join(Duration patience) {
-        return new ClusterJoin(SELF, "file", ENDPOINTS, "grpc", UUID.randomUUID(), patience, Optional.empty());
+    private static Identity enter(List<HostPort> joinAddresses, Members members, Duration patience)
+            throws InterruptedException {
+        DescribeFounding.Founder self = new DescribeFounding.Founder(SELF, UUID.randomUUID(), ENDPOINTS);
+        PeerAnswers own = new PeerAnswers(SELF);
+        own.listening(self);
+        return new ClusterEntry(
+                        own,
+                        new JoinAddresses(joinAddresses, own, "grpc", members, Optional.empty()),
+                        new FormerPeers(Duration.ZERO, () -> false, own),
+                        new ClusterJoin(self, Optional.empty(), "file", members),
+                        patience)
+                .enter()
+                .identity();
     }
 
     @Test
-    void whoMakesAClusterMayBeginIt() {
-        Identity founder = join.bootstrap();
+    void whoMakesAClusterMayBeginIt() throws Exception {
+        Identity founder = enter(List.of(), new Members(), PATIENCE);
 
         assertEquals(List.of(SELF), founder.metadataVoters());
         assertFalse(founder.begun());
@@ -55,7 +66,7 @@ class ClusterJoinTest {
     /** Its disk was lost, and it was taken out of the cluster: it is asked whether it is new, and is not. */
     @Test
     void founderThatJoinsItsOwnClusterDoesNotBeginItAnew() throws Exception {
-        Identity joined = join.join(List.of(nobody()), new Members(), Optional.empty());
+        Identity joined = enter(List.of(nobody()), new Members(), PATIENCE);
 
         assertEquals(List.of(SELF), joined.metadataVoters());
         assertTrue(joined.begun());
@@ -67,9 +78,8 @@ class ClusterJoinTest {
         Members down = new Members(ErrorCode.UNAVAILABLE);
         HostPort address = nobody();
 
-        RequestException late = assertThrows(
-                RequestException.class,
-                () -> join(Duration.ofMillis(1)).join(List.of(address), down, Optional.empty()));
+        RequestException late =
+                assertThrows(RequestException.class, () -> enter(List.of(address), down, Duration.ofMillis(1)));
 
         assertEquals(ErrorCode.TIMEOUT, late.code());
         assertTrue(String.valueOf(late.getMessage()).contains("--join-addr names"), late::toString);
@@ -79,9 +89,7 @@ class ClusterJoinTest {
     void joinThatFailedWithTheLeaderOfTheMetadataIsTriedAgain() throws Exception {
         Members members = new Members(ErrorCode.INTERNAL, ErrorCode.NO_LEADER);
 
-        assertEquals(
-                "cluster",
-                join.join(List.of(nobody()), members, Optional.empty()).clusterId());
+        assertEquals("cluster", enter(List.of(nobody()), members, PATIENCE).clusterId());
     }
 
     @Test
@@ -89,7 +97,7 @@ class ClusterJoinTest {
         Members members = new Members(ErrorCode.BROKER_ID_TAKEN);
         HostPort address = nobody();
 
-        assertThrows(ConfigException.class, () -> join.join(List.of(address), members, Optional.empty()));
+        assertThrows(ConfigException.class, () -> enter(List.of(address), members, PATIENCE));
     }
 
     private static HostPort nobody() throws IOException {
@@ -98,7 +106,7 @@ class ClusterJoinTest {
         }
     }
 
-    /** Members of a cluster that fail in some ways, one after the other, before they take the broker in. */
+    /** Members of an older version that fail in some ways, one after the other, before they take the broker in. */
     private static final class Members implements ClientTransport {
         private final Deque<ErrorCode> failures;
 
@@ -110,8 +118,11 @@ class ClusterJoinTest {
         public Requests broker(HostPort address) {
             return new Requests() {
                 @Override
-                @SuppressWarnings("unchecked") // the only request that is made
+                @SuppressWarnings("unchecked") // JoinCluster is the only request left
                 public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+                    if (request instanceof DescribeFounding) {
+                        return CompletableFuture.failedFuture(new RequestException(ErrorCode.UNSUPPORTED, "unknown"));
+                    }
                     return failures.isEmpty()
                             ? CompletableFuture.completedFuture((R) ANSWER)
                             : CompletableFuture.failedFuture(new RequestException(failures.remove(), "not now"));

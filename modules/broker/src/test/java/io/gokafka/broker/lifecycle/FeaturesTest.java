@@ -202,6 +202,7 @@ final class FeaturesTest {
                 "transports", "grpc",
                 "offsets-topic-partitions", "1",
                 "transactions-topic-partitions", "1",
+                "founding-wait", "0ms",
                 "shutdown-timeout", "0ms"));
         settings.putAll(more);
         started.add(BrokerStartup.start(

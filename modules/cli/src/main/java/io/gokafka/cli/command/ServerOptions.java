@@ -50,7 +50,7 @@ final class ServerOptions {
             names = "--join-addr",
             order = 7,
             placeholder = "HOST:PORT[,...]",
-            description = "Members of the cluster to join, by their gRPC or HTTP address; may be repeated")
+            description = "Brokers to join or to found a cluster with, by gRPC or HTTP address; may be repeated")
     private List<String> joinAddrs = new ArrayList<>();
 
     @Parameter(

@@ -52,7 +52,10 @@ public final class LocalCluster {
     public void start() throws IOException, InterruptedException {
         List<Node> members = nodes.stream().filter(Node::isMember).toList();
         List<Node> first = members.isEmpty() ? List.of(nodes.getFirst()) : members;
-        launch(first, members.isEmpty() ? List.of() : List.of("--set", "raft-peers=" + raftAddresses(members)));
+        // When no broker has data, there is no former peer to wait for.
+        launch(
+                first,
+                List.of("--set", members.isEmpty() ? "founding-wait=0ms" : "raft-peers=" + raftAddresses(members)));
         awaitReady(first);
         List<Node> rest = nodes.stream().filter(node -> !first.contains(node)).toList();
         launch(rest, List.of("--join-addr", first.getFirst().grpc().toString()));

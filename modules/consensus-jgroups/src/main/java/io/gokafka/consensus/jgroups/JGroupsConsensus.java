@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -61,6 +62,11 @@ final class JGroupsConsensus implements Consensus {
     @Override
     public void updatePeers(Map<BrokerId, HostPort> peers) {
         channel.peers(peers);
+    }
+
+    @Override
+    public void fence(Set<UUID> directories) {
+        channel.fence(directories);
     }
 
     @Override

@@ -1,11 +1,15 @@
 package io.gokafka.consensus.jgroups;
 
+import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.security.Security;
 import io.gokafka.consensus.jgroups.stack.MainChannel;
+import io.gokafka.consensus.jgroups.stack.PeerCalls;
+import java.time.Duration;
 import java.util.List;
 
 /** The plugin {@code consensus=jgroups}. */
@@ -27,8 +31,7 @@ public final class JGroupsConsensusProvider implements ConsensusProvider {
     public Consensus start(ConsensusContext context) {
         JGroupsSettings settings = JGroupsSettings.of(context.settings(), context.security());
         try {
-            MainChannel channel = MainChannel.open(
-                    context.clusterId(), context.self(), context.bindAddress(), context.peers(), settings);
+            MainChannel channel = MainChannel.open(context, settings);
             return new JGroupsConsensus(context, settings, channel);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -37,6 +40,11 @@ public final class JGroupsConsensusProvider implements ConsensusProvider {
             throw new ConsensusException.Refused(
                     "cannot listen for other brokers on " + context.bindAddress() + ": " + rootMessage(e), e);
         }
+    }
+
+    @Override
+    public boolean awaitPeer(HostPort bindAddress, Security security, Duration atMost) {
+        return PeerCalls.await(bindAddress, security, atMost);
     }
 
     @Override

@@ -41,6 +41,9 @@ record GokafkaLaunch(Path image, Map<String, List<String>> addresses, String fou
                 own.get(1),
                 "--http-addr",
                 node.http()));
+        if (!again && node.id().equals(founder)) {
+            command.addAll(List.of("--set", "founding-wait=0ms")); // Kafka's storage is formatted before its start
+        }
         if (!again && !node.id().equals(founder)) {
             command.addAll(List.of(
                     "--join-addr", addresses.getOrDefault(founder, List.of()).getFirst()));

@@ -41,6 +41,7 @@ class MetadataFuzzTest {
                     new ClusterRecord.LeaderChanged(ID, 0, A, 3),
                     new ClusterRecord.ProducerIdsTaken(1000),
                     new ClusterRecord.GroupConfigured("group", Map.of("consumer.session.timeout.ms", "50000")),
+                    new ClusterRecord.DirectoryFenced(ID),
                     new ClusterRecord.RackSet(A, Optional.of("east")),
                     new ClusterRecord.AclsChanged(List.of(RULE.denied()), List.of(RULE)),
                     new ClusterRecord.UserChanged(

@@ -11,6 +11,7 @@ import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.ContactBroker;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteGroup;
@@ -20,6 +21,7 @@ import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
@@ -143,7 +145,9 @@ public final class Changes {
             case CheckAccess _,
                     DescribeAcls _,
                     DescribeBroker _,
+                    ContactBroker _,
                     DescribeConfig _,
+                    DescribeFounding _,
                     DescribeGroup _,
                     DescribeLogs _,
                     DescribeProducers _,

@@ -1,6 +1,8 @@
 package io.gokafka.broker.security.access;
 
 import io.gokafka.api.request.BrokerProof;
+import io.gokafka.api.request.ContactBroker;
+import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.Request;
@@ -50,7 +52,7 @@ public final class GuardedRequests implements Requests {
                     request, context); // the broker that the client asked has checked it, and written it down
         }
         try {
-            checkState(context.session());
+            checkState(request, context.session());
             RequestContext client = mayBeBroker ? context : asClient(context);
             return (CompletableFuture<R>)
                     rules.apply(request, new Asker(client, request.getClass().getSimpleName(), authorizer, broker));
@@ -60,8 +62,9 @@ public final class GuardedRequests implements Requests {
     }
 
     /** A broker that starts has old rules, and clients give up for good after a refusal. */
-    private void checkState(Session session) {
-        if (!broker.isOpen()) {
+    private void checkState(Request<?> request, Session session) {
+        boolean needsNoMetadata = request instanceof DescribeFounding || request instanceof ContactBroker;
+        if (!broker.isOpen() && !needsNoMetadata) {
             throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is starting up or shutting down; try again");
         }
         session.ended().ifPresent(why -> {

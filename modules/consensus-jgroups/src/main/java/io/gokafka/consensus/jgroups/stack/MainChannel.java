@@ -2,6 +2,7 @@ package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.consensus.jgroups.JGroupsSettings;
 import io.gokafka.raft.replica.ElectionRate;
 import java.util.ArrayList;
@@ -13,16 +14,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.JChannel;
 import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.stack.Protocol;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's one JGroups channel: TCP on the replication address and nothing else, an explicit list of peers, no multicast,
@@ -43,8 +48,21 @@ public final class MainChannel implements AutoCloseable {
     private volatile Set<BrokerId> reachable;
     private volatile Consumer<Set<BrokerId>> listener = r -> {};
 
+    /** Orders new views and changes of {@link #fenced}. */
+    private final ReentrantLock viewLock = new ReentrantLock();
+
+    private Set<UUID> fenced = Set.of();
+
+    /** The latest view, without the members that are fenced. */
+    private volatile @Nullable View admitted;
+
     private MainChannel(
-            BrokerId self, HostPort bind, Optional<HostPort> advertised, JGroupsSettings settings, Resolver resolver)
+            BrokerId self,
+            Optional<UUID> directory,
+            HostPort bind,
+            Optional<HostPort> advertised,
+            JGroupsSettings settings,
+            Resolver resolver)
             throws Exception {
         this.self = self;
         reachable = Set.of(self);
@@ -62,7 +80,8 @@ public final class MainChannel implements AutoCloseable {
         channel = new JChannel(BrokerStack.protocols(transport, discovery, settings));
         forks = channel.getProtocolStack().findProtocol(GroupForks.class);
         channel.setName(self.value());
-        channel.addAddressGenerator(() -> RaftIds.newAddress(self));
+        channel.addAddressGenerator(
+                () -> directory.map(id -> RaftIds.newAddress(self, id)).orElseGet(() -> RaftIds.newAddress(self)));
         channel.setReceiver(new Views());
     }
 
@@ -71,6 +90,14 @@ public final class MainChannel implements AutoCloseable {
      *
      * @throws Exception when the address cannot be bound
      */
+    public static MainChannel open(ConsensusContext context, JGroupsSettings settings) throws Exception {
+        Optional<HostPort> advertised = Optional.ofNullable(context.peers().get(context.self()));
+        MainChannel main = new MainChannel(
+                context.self(), context.directory(), context.bindAddress(), advertised, settings, Resolver.SYSTEM);
+        return begin(main, context.clusterId(), context.peers());
+    }
+
+    /** As above, for a broker that cannot be fenced. */
     public static MainChannel open(
             String clusterId, BrokerId self, HostPort bind, Map<BrokerId, HostPort> peers, JGroupsSettings settings)
             throws Exception {
@@ -86,7 +113,12 @@ public final class MainChannel implements AutoCloseable {
             JGroupsSettings settings,
             Resolver resolver)
             throws Exception {
-        MainChannel main = new MainChannel(self, bind, Optional.ofNullable(peers.get(self)), settings, resolver);
+        Optional<HostPort> advertised = Optional.ofNullable(peers.get(self));
+        return begin(new MainChannel(self, Optional.empty(), bind, advertised, settings, resolver), clusterId, peers);
+    }
+
+    private static MainChannel begin(MainChannel main, String clusterId, Map<BrokerId, HostPort> peers)
+            throws Exception {
         main.peers(peers);
         Thread.ofVirtual().name("consensus-join").start(() -> main.connect(clusterId));
         CountDownLatch bound = main.discovery.bound();
@@ -127,6 +159,40 @@ public final class MainChannel implements AutoCloseable {
         addresses.peers(others);
     }
 
+    /** Hides the brokers that run on these data directories from all groups. */
+    public void fence(Set<UUID> directories) {
+        viewLock.lock();
+        try {
+            fenced = Set.copyOf(directories);
+            View before = admitted;
+            if (before != null && admit(before).size() < before.size()) {
+                show(admit(before), SubView::replace);
+            }
+        } finally {
+            viewLock.unlock();
+        }
+    }
+
+    private View admit(View view) {
+        List<Address> members = view.getMembers().stream()
+                .filter(member -> member.equals(channel.getAddress()) || !RaftIds.runsOnAny(member, fenced))
+                .toList();
+        return members.size() == view.size() ? view : new View(view.getViewId(), members);
+    }
+
+    private void show(View view, BiConsumer<SubView, View> telling) {
+        admitted = view;
+        subViews.values().forEach(subView -> telling.accept(subView, view));
+        Set<BrokerId> now = new HashSet<>(Set.of(self));
+        for (Address address : view.getMembersRaw()) {
+            RaftIds.brokerOf(address).ifPresent(now::add);
+        }
+        if (!now.equals(reachable)) {
+            reachable = Set.copyOf(now);
+            listener.accept(reachable);
+        }
+    }
+
     /** The brokers that are reachable now. */
     public Set<BrokerId> reachable() {
         return reachable;
@@ -135,7 +201,7 @@ public final class MainChannel implements AutoCloseable {
     /** Which messages a broker understands, see {@link RaftIds#WIRE_VERSION}; empty when it is out of reach. */
     public OptionalInt wireVersionOf(BrokerId broker) {
         OptionalInt version = OptionalInt.empty();
-        View view = channel.getView();
+        View view = admitted;
         if (view != null) {
             for (Address address : view.getMembersRaw()) {
                 if (RaftIds.brokerOf(address).filter(broker::equals).isPresent()) {
@@ -167,7 +233,7 @@ public final class MainChannel implements AutoCloseable {
         protocols.addFirst(subView);
         forks.add(group, protocols);
         subViews.put(group, subView); // before the view is asked for: a later one comes to it by this
-        View now = channel.getView();
+        View now = admitted;
         if (now != null) {
             subView.offer(now);
         }
@@ -187,14 +253,11 @@ public final class MainChannel implements AutoCloseable {
     private final class Views implements Receiver {
         @Override
         public void viewAccepted(View view) {
-            subViews.values().forEach(subView -> subView.offer(view));
-            Set<BrokerId> now = new HashSet<>(Set.of(self));
-            for (Address address : view.getMembersRaw()) {
-                RaftIds.brokerOf(address).ifPresent(now::add);
-            }
-            if (!now.equals(reachable)) {
-                reachable = Set.copyOf(now);
-                listener.accept(reachable);
+            viewLock.lock();
+            try {
+                show(admit(view), SubView::offer);
+            } finally {
+                viewLock.unlock();
             }
         }
     }

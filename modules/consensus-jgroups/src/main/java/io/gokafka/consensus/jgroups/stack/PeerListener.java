@@ -12,11 +12,15 @@ import io.gokafka.api.tls.CryptoThreads;
 import io.gokafka.api.tls.TlsSocket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
@@ -55,6 +59,7 @@ final class PeerListener extends TlsSocket.Server {
     private final Security security;
     private final PortGuard guard;
     private final BlockingQueue<TlsSocket> admitted = new LinkedBlockingQueue<>(MOST_ENTERING);
+    private final CompletableFuture<Void> acceptingEnded = new CompletableFuture<>();
 
     PeerListener(Security security) throws IOException {
         this(security, System::nanoTime);
@@ -70,7 +75,13 @@ final class PeerListener extends TlsSocket.Server {
     @Override
     public void bind(SocketAddress address, int backlog) throws IOException {
         super.bind(address, Math.max(backlog, BACKLOG));
-        Thread.ofPlatform().daemon().name("peer-accept").start(this::acceptAll);
+        Thread.ofPlatform().daemon().name("peer-accept").start(() -> {
+            try {
+                acceptAll();
+            } finally {
+                acceptingEnded.complete(null);
+            }
+        });
         Thread.ofVirtual().name("peer-sweep").start(this::sweep);
     }
 
@@ -84,7 +95,7 @@ final class PeerListener extends TlsSocket.Server {
                 Thread.ofVirtual().name("peer-handshake").start(() -> admit(socket, admission));
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.DEBUG, "no peer is accepted for the moment: {0}", e.getMessage());
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(isClosed() ? 0 : PAUSE.toNanos());
             }
         }
     }
@@ -136,6 +147,17 @@ final class PeerListener extends TlsSocket.Server {
             Thread.currentThread().interrupt();
             throw new SocketException("the listener is closed");
         }
+    }
+
+    /** The next broker's connection; empty when none comes in time. */
+    Optional<Socket> accept(Duration atMost) throws InterruptedException {
+        return Optional.ofNullable(admitted.poll(atMost.toNanos(), TimeUnit.NANOSECONDS));
+    }
+
+    /** Closes a listener that is bound. The system keeps the address until the accepting thread has noticed, so this waits for that. */
+    void releaseAddress() throws IOException {
+        close();
+        acceptingEnded.join();
     }
 
     @Override

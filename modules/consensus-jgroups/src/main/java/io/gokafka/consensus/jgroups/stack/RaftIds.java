@@ -1,9 +1,14 @@
 package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.api.BrokerId;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.UUID;
 import org.jgroups.Address;
 import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.util.ExtendedUUID;
@@ -21,6 +26,7 @@ public final class RaftIds {
     public static final int WIRE_VERSION = 1;
 
     private static final byte[] VERSION_KEY = {'v'}; // short: an address is part of each message
+    private static final byte[] DIRECTORY_KEY = {'d'};
     private static final int ZERO = '0'; // the version is a character, as addresses are logged
 
     private RaftIds() {}
@@ -30,6 +36,25 @@ public final class RaftIds {
         return ExtendedUUID.randomUUID(broker.value())
                 .put(RAFT.raft_id_key, broker.value().getBytes(StandardCharsets.UTF_8))
                 .put(VERSION_KEY, new byte[] {(byte) (ZERO + WIRE_VERSION)});
+    }
+
+    /** A new address for a broker that can be fenced by its data directory. */
+    static Address newAddress(BrokerId broker, UUID directory) {
+        return ((ExtendedUUID) newAddress(broker)).put(DIRECTORY_KEY, markOf(directory));
+    }
+
+    /** Whether the broker of an address runs on one of some data directories; false when the address does not say. */
+    static boolean runsOnAny(Address address, Set<UUID> directories) {
+        byte[] mark = address instanceof ExtendedUUID uuid ? uuid.get(DIRECTORY_KEY) : null;
+        return mark != null && directories.stream().anyMatch(directory -> Arrays.equals(mark, markOf(directory)));
+    }
+
+    /** 48 random bits, as letters and digits: addresses are logged. */
+    private static byte[] markOf(UUID directory) {
+        byte[] bits = ByteBuffer.allocate(Long.BYTES)
+                .putLong(directory.getMostSignificantBits() ^ directory.getLeastSignificantBits())
+                .array();
+        return Base64.getUrlEncoder().encode(Arrays.copyOfRange(bits, 2, Long.BYTES));
     }
 
     /** What the broker of an address understands: 0 when the address does not say; empty for an address of something else. */

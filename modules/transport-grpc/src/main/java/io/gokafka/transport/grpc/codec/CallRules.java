@@ -4,6 +4,7 @@ import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.ContactBroker;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeReplicas;
@@ -30,6 +31,7 @@ final class CallRules {
             AlterQuotas.class,
             CheckAccess.class,
             CommitOffsets.class,
+            ContactBroker.class,
             DeleteOffsets.class,
             ElectLeader.class,
             EndOfTerm.class,

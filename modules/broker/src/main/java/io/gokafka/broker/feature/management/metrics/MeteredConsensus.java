@@ -12,6 +12,7 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.support.SimpleReplicaStore;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /** A consensus whose logs time their syncs, whichever storage they are of. */
@@ -33,6 +34,11 @@ record MeteredConsensus(Consensus consensus, Histogram syncs) implements Consens
     @Override
     public void updatePeers(Map<BrokerId, HostPort> peers) {
         consensus.updatePeers(peers);
+    }
+
+    @Override
+    public void fence(Set<UUID> directories) {
+        consensus.fence(directories);
     }
 
     @Override

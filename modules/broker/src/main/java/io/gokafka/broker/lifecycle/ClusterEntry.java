@@ -1,0 +1,213 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.ContactBroker;
+import io.gokafka.api.request.DescribeFounding.Founder;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.datadir.Identity;
+import io.gokafka.broker.lifecycle.JoinAddresses.Reply;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Finds the cluster of a broker with an empty disk. The broker joins a cluster if there is a sign of one. Otherwise it founds one: alone, or
+ * with the other brokers of its {@code join-addr} ({@link FoundingRules}).
+ *
+ * <p>Threading: for one thread; blocks.
+ */
+final class ClusterEntry {
+    /** How long a broker that is not in its own {@code join-addr} tries to join. */
+    static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final System.Logger LOG = System.getLogger(ClusterEntry.class.getName());
+    private static final Duration PAUSE = Duration.ofMillis(300);
+    private static final Duration REMINDER = Duration.ofMinutes(1);
+    private static final int MOST_TOLD = 32;
+
+    /**
+     * The broker's cluster.
+     *
+     * @param founders the brokers that found the cluster together, if this broker is one of them
+     */
+    record Entered(Identity identity, List<Founder> founders) {}
+
+    private final Founder self;
+    private final PeerAnswers own;
+    private final JoinAddresses addresses;
+    private final FormerPeers formerPeers;
+    private final ClusterJoin join;
+    private final Duration patience;
+    private final Set<String> told = new HashSet<>();
+    private long toldSince = System.nanoTime();
+    private String problem = "nobody answered";
+
+    ClusterEntry(
+            PeerAnswers own, JoinAddresses addresses, FormerPeers formerPeers, ClusterJoin join, Duration patience) {
+        this.self = own.describe().broker();
+        this.own = own;
+        this.addresses = addresses;
+        this.formerPeers = formerPeers;
+        this.join = join;
+        this.patience = patience;
+    }
+
+    /**
+     * Returns when the broker has a cluster. A broker that could found a cluster waits without a limit: the others need its answer, and
+     * its next start might miss the call that this start has heard.
+     *
+     * @throws ConfigException when the cluster refuses the broker
+     * @throws RequestException when nobody takes the broker in in time; the same may succeed later
+     */
+    Entered enter() throws InterruptedException {
+        if (addresses.nameNoOtherBroker()) {
+            own.listed(List.of(self.id()));
+            return new Entered(formerPeers.awaitCall() ? joinCallers() : join.bootstrap(), List.of());
+        }
+        long deadline = System.nanoTime() + patience.toNanos();
+        boolean isListed = false;
+        formerPeers.begin();
+        own.free();
+        // The first round does not wait for brokers that are down.
+        for (List<Reply> replies = addresses.askAll(Reply::isOfMember); ; replies = addresses.askAll(_ -> false)) {
+            isListed |= FoundingRules.isListed(self, replies);
+            Optional<Entered> entered = step(replies, isListed);
+            if (entered.isPresent()) {
+                return entered.get();
+            }
+            if (!isListed && System.nanoTime() - deadline > 0) {
+                throw new RequestException(
+                        ErrorCode.TIMEOUT,
+                        "cannot join a cluster within " + patience.toSeconds() + " s (" + problem
+                                + "): --join-addr names the client or HTTP address of a running member");
+            }
+            own.free();
+            pause();
+        }
+    }
+
+    private Identity joinCallers() throws InterruptedException {
+        problem = "a broker of an existing cluster has called at raft-addr, so this broker founds no cluster."
+                + " To join that cluster, start this broker with --join-addr. For a new cluster, stop the other"
+                + " brokers first, or set founding-wait=0ms";
+        while (true) {
+            Optional<Identity> joined = joinInviters();
+            if (joined.isPresent()) {
+                return joined.get();
+            }
+            pause();
+        }
+    }
+
+    private Optional<Entered> step(List<Reply> replies, boolean isListed) throws InterruptedException {
+        for (Reply reply : replies) {
+            if (FoundingRules.namesAsFounder(self, reply)) {
+                return takePart(reply.address());
+            }
+        }
+        boolean hasMember = replies.stream().anyMatch(Reply::isOfMember);
+        boolean allAnswered = replies.stream().allMatch(reply -> reply.answer().isPresent());
+        Optional<Identity> joined = joinListed(replies);
+        if (joined.isPresent() || hasMember || (!isListed && !allAnswered)) {
+            return joined.map(identity -> new Entered(identity, List.of()));
+        }
+        if (isListed && own.invitation().isPresent()) {
+            return joinInviters().map(identity -> new Entered(identity, List.of()));
+        }
+        if (allAnswered) {
+            own.listed(FoundingRules.listed(replies));
+        }
+        return found(replies);
+    }
+
+    /** Asks again, as a broker that is not free. While the first answer was on its way, another cluster may have counted on this broker. */
+    private Optional<Entered> takePart(HostPort address) throws InterruptedException {
+        own.withdraw();
+        Reply reply = addresses.ask(address);
+        return reply.answer()
+                .filter(_ -> FoundingRules.namesAsFounder(self, reply))
+                .flatMap(answer -> answer.clusterId().map(cluster -> founded(cluster, answer.founders())));
+    }
+
+    private Optional<Entered> found(List<Reply> replies) throws InterruptedException {
+        Optional<String> obstacle = FoundingRules.obstacle(self, replies);
+        if (obstacle.isPresent() || !formerPeers.hadTheirTime()) {
+            problem = obstacle.orElse("founding-wait has not passed");
+            return Optional.empty();
+        }
+        if (!FoundingRules.stayedFree(replies, addresses.askAll(_ -> false)) || !own.withdraw()) {
+            problem = "a broker of join-addr has changed meanwhile";
+            return Optional.empty();
+        }
+        return Optional.of(founded(UUID.randomUUID().toString(), FoundingRules.founders(replies)));
+    }
+
+    private Entered founded(String cluster, List<Founder> founders) {
+        LOG.log(
+                Level.INFO,
+                "the brokers {0} found cluster {1}",
+                founders.stream().map(Founder::id).toList(),
+                cluster);
+        return new Entered(join.bootstrap(cluster, founders), founders);
+    }
+
+    /** Members first. A broker that gave no answer may be a member that runs an older version. */
+    private Optional<Identity> joinListed(List<Reply> replies) throws InterruptedException {
+        replies.stream()
+                .filter(reply -> reply.answer().isEmpty())
+                .findFirst()
+                .ifPresent(reply -> problem = reply.address() + ": " + reply.problem());
+        return joinAny(Stream.concat(
+                        replies.stream().filter(Reply::isOfMember),
+                        replies.stream().filter(reply -> reply.answer().isEmpty()))
+                .flatMap(reply -> reply.targets().stream())
+                .distinct()
+                .toList());
+    }
+
+    private Optional<Identity> joinInviters() throws InterruptedException {
+        Optional<ContactBroker> invitation = own.invitation();
+        if (invitation.isEmpty()) {
+            return Optional.empty();
+        }
+        problem = "it has named no address";
+        Optional<Identity> joined = joinAny(invitation.get().joinAddresses());
+        problem = "cluster " + invitation.get().clusterId() + " has called for its member " + self.id()
+                + ", so this broker founds no cluster (" + problem
+                + "). For a new cluster, stop the old cluster's brokers, and start this broker again";
+        return joined;
+    }
+
+    /** Keeps the first refusal as the problem. */
+    private Optional<Identity> joinAny(List<HostPort> targets) throws InterruptedException {
+        for (HostPort target : targets) {
+            own.withdraw();
+            try {
+                return Optional.of(join.through(target));
+            } catch (RequestException e) {
+                if (target.equals(targets.getFirst())) {
+                    problem = target + ": " + e.getMessage();
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Logs each problem once a minute. */
+    private void pause() throws InterruptedException {
+        if (System.nanoTime() - toldSince > REMINDER.toNanos()) {
+            told.clear();
+            toldSince = System.nanoTime();
+        }
+        if (told.size() < MOST_TOLD && told.add(problem)) {
+            LOG.log(Level.INFO, "not joined yet, trying again: {0}", problem);
+        }
+        Thread.sleep(PAUSE);
+    }
+}

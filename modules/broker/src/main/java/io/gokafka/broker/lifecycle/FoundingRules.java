@@ -1,0 +1,108 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeFounding;
+import io.gokafka.api.request.DescribeFounding.Founder;
+import io.gokafka.broker.lifecycle.JoinAddresses.Reply;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * When empty brokers with the same {@code join-addr} list may found a cluster. Pure.
+ *
+ * <p>Every listed broker must be free, at the same moment. A majority is not enough: the silent broker may be the last one with the data
+ * of a cluster. Only the broker with the lowest name proposes the cluster, and all must list the same brokers, so that all agree who that is.
+ */
+final class FoundingRules {
+    private FoundingRules() {}
+
+    /** Whether a broker has answered itself. */
+    static boolean isListed(Founder self, List<Reply> replies) {
+        return answers(replies).anyMatch(answer -> answer.broker().directory().equals(self.directory()));
+    }
+
+    /** The names of the brokers that have answered, sorted. */
+    static List<BrokerId> listed(List<Reply> replies) {
+        return founders(replies).stream().map(Founder::id).toList();
+    }
+
+    /** The brokers that have answered, sorted by name. */
+    static List<Founder> founders(List<Reply> replies) {
+        return answers(replies)
+                .map(DescribeFounding.Result::broker)
+                .sorted(Comparator.comparing(Founder::id))
+                .toList();
+    }
+
+    /** Why a broker must not propose a cluster, for the operator; empty when it may. */
+    static Optional<String> obstacle(Founder self, List<Reply> replies) {
+        for (Reply reply : replies) {
+            if (reply.answer().isEmpty()) {
+                return Optional.of("a new cluster needs every broker of join-addr, and " + reply.address()
+                        + " does not answer (" + reply.problem() + ")");
+            }
+        }
+        List<BrokerId> listed = listed(replies);
+        if (Set.copyOf(listed).size() < listed.size()) {
+            return Optional.of("join-addr leads to the brokers " + listed
+                    + ": give each broker its own --id, and list one address for each broker");
+        }
+        if (!isListed(self, replies)) {
+            return Optional.of(
+                    "the brokers " + listed + " have no cluster yet, and join-addr does not list this broker");
+        }
+        if (listed.size() == 1) { // a load balancer may have led each of several brokers to itself
+            return Optional.of("join-addr leads only to this broker: list the address of each broker, or leave"
+                    + " join-addr out for a cluster of one broker");
+        }
+        return answers(replies)
+                .flatMap(answer -> objection(answer, listed).stream())
+                .findFirst()
+                .or(() -> listed.getFirst().equals(self.id())
+                        ? Optional.empty()
+                        : Optional.of("broker " + listed.getFirst() + " is about to found the cluster"));
+    }
+
+    private static Optional<String> objection(DescribeFounding.Result answer, List<BrokerId> listed) {
+        BrokerId broker = answer.broker().id();
+        if (answer.freeToken().isEmpty()) {
+            return Optional.of("broker " + broker + " belongs to a cluster, or is joining one");
+        }
+        if (answer.listed().isEmpty()) {
+            return Optional.of("broker " + broker + " has not reached every broker of its own join-addr");
+        }
+        return answer.listed().equals(listed)
+                ? Optional.empty()
+                : Optional.of("a new cluster needs the same join-addr on all its brokers, but " + broker + " lists "
+                        + answer.listed() + " and this broker lists " + listed);
+    }
+
+    /**
+     * Whether all brokers were free at one moment: between two rounds of questions. One round is not enough, because its answers are
+     * from different moments.
+     */
+    static boolean stayedFree(List<Reply> before, List<Reply> after) {
+        List<UUID> tokens = tokens(before);
+        return tokens.size() == before.size() && tokens.equals(tokens(after));
+    }
+
+    /** Whether the answering broker has founded a cluster together with this very data directory. */
+    static boolean namesAsFounder(Founder self, Reply reply) {
+        return reply.answer().stream()
+                .flatMap(answer -> answer.founders().stream())
+                .anyMatch(founder ->
+                        founder.id().equals(self.id()) && founder.directory().equals(self.directory()));
+    }
+
+    private static List<UUID> tokens(List<Reply> replies) {
+        return answers(replies).flatMap(answer -> answer.freeToken().stream()).toList();
+    }
+
+    private static Stream<DescribeFounding.Result> answers(List<Reply> replies) {
+        return replies.stream().flatMap(reply -> reply.answer().stream());
+    }
+}

@@ -1,0 +1,127 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.DescribeFounding;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Tls;
+import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.http.HttpBootstrap;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
+
+/**
+ * Asks the brokers at the addresses of {@code join-addr} whether they have a cluster.
+ *
+ * <p>Threading: for one thread; blocks for some seconds at most.
+ */
+final class JoinAddresses {
+    private static final Duration ONE_TRY = Duration.ofSeconds(5);
+
+    /**
+     * What came from one address.
+     *
+     * @param targets where {@link JoinCluster} is worth a try; empty when the address is silent
+     * @param answer empty when the broker is down or silent, or runs a version that does not know the question
+     * @param problem why there is no answer
+     */
+    record Reply(HostPort address, List<HostPort> targets, Optional<DescribeFounding.Result> answer, String problem) {
+        boolean isOfMember() {
+            return answer.flatMap(DescribeFounding.Result::clusterId).isPresent();
+        }
+    }
+
+    private final List<HostPort> addresses;
+    private final PeerAnswers own;
+    private final String transport;
+    private final ClientTransport connections;
+    private final Optional<Tls> tls;
+
+    /** Addresses that are known to be the transport's, and so are not asked over HTTP again. */
+    private final Set<HostPort> direct = ConcurrentHashMap.newKeySet();
+
+    /** @param addresses HTTP or the transport's */
+    JoinAddresses(
+            List<HostPort> addresses,
+            PeerAnswers own,
+            String transport,
+            ClientTransport connections,
+            Optional<Tls> tls) {
+        this.addresses = addresses.stream().distinct().toList();
+        this.own = own;
+        this.transport = transport;
+        this.connections = connections;
+        this.tls = tls;
+    }
+
+    /** Whether there is no address but those that this broker advertises. */
+    boolean nameNoOtherBroker() {
+        return addresses.stream().allMatch(this::isOwn);
+    }
+
+    private boolean isOwn(HostPort address) {
+        Map<String, HostPort> endpoints = own.describe().broker().endpoints();
+        return address.equals(endpoints.get(transport)) || address.equals(endpoints.get(BrokerInfo.HTTP));
+    }
+
+    /**
+     * Asks all addresses at the same time.
+     *
+     * @param isEnough ends the wait for the other addresses
+     * @return the replies in the order of the addresses; only the one reply that is enough, if there is one
+     */
+    List<Reply> askAll(Predicate<Reply> isEnough) throws InterruptedException {
+        LinkedBlockingQueue<Reply> arriving = new LinkedBlockingQueue<>();
+        addresses.forEach(address -> Thread.ofVirtual().name("ask-" + address).start(() -> {
+            try {
+                arriving.add(ask(address));
+            } catch (InterruptedException | RuntimeException e) {
+                arriving.add(new Reply(address, List.of(), Optional.empty(), e.toString()));
+            }
+        }));
+        List<Reply> replies = new ArrayList<>();
+        while (replies.size() < addresses.size()) {
+            Reply reply = arriving.take();
+            if (isEnough.test(reply)) {
+                return List.of(reply);
+            }
+            replies.add(reply);
+        }
+        replies.sort(Comparator.comparingInt(reply -> addresses.indexOf(reply.address())));
+        return replies;
+    }
+
+    /** Asks one address. */
+    Reply ask(HostPort address) throws InterruptedException {
+        if (isOwn(address)) { // the name need not resolve yet
+            return new Reply(address, List.of(), Optional.of(own.describe()), "");
+        }
+        List<HostPort> targets = direct.contains(address)
+                ? List.of(address)
+                : HttpBootstrap.addresses(address, transport, tls).orElse(List.of(address));
+        if (targets.size() != 1) { // only a member knows several brokers, and none of them speaks for it
+            return new Reply(address, targets, Optional.empty(), "it names " + targets.size() + " brokers");
+        }
+        try {
+            DescribeFounding.Result answer =
+                    ClusterJoin.submit(connections, targets.getFirst(), new DescribeFounding(), ONE_TRY);
+            if (targets.contains(address)) {
+                direct.add(address);
+            }
+            return new Reply(address, targets, Optional.of(answer), "");
+        } catch (RequestException e) {
+            String problem =
+                    e.code() == ErrorCode.UNSUPPORTED ? "it runs an older version" : String.valueOf(e.getMessage());
+            return new Reply(address, e.code() == ErrorCode.TIMEOUT ? List.of() : targets, Optional.empty(), problem);
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.ContactBroker;
+import io.gokafka.api.request.DescribeFounding;
+import io.gokafka.api.request.DescribeFounding.Founder;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.request.RequestRouter;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers other brokers from the moment when this broker listens: whether it has a cluster, and whether it is free to found one.
+ *
+ * <p>Threading: safe for use by several threads. No method blocks.
+ */
+final class PeerAnswers {
+    private static final System.Logger LOG = System.getLogger(PeerAnswers.class.getName());
+
+    private final BrokerId id;
+    private final CompletableFuture<Void> fencedItself = new CompletableFuture<>();
+    private @Nullable Founder self;
+    private Optional<String> clusterId = Optional.empty();
+    private Optional<UUID> freeToken = Optional.empty();
+    private List<BrokerId> listed = List.of();
+    private List<Founder> founders = List.of();
+    private List<UUID> fenced = List.of();
+    private Optional<ContactBroker> invitation = Optional.empty();
+    private boolean hasWarned;
+
+    PeerAnswers(BrokerId id) {
+        this.id = id;
+    }
+
+    void addTo(RequestRouter router) {
+        router.addEarly(DescribeFounding.class, (_, _) -> CompletableFuture.completedFuture(describe()));
+        router.addEarly(ContactBroker.class, (request, _) -> CompletableFuture.completedFuture(contact(request)));
+    }
+
+    /** The broker knows its addresses now. Until then, both requests are refused. */
+    synchronized void listening(Founder broker) {
+        self = broker;
+    }
+
+    /**
+     * The broker belongs to a cluster, and has stored that.
+     *
+     * @param ofCluster the founders, while the metadata may not name them yet
+     */
+    synchronized void member(String cluster, List<Founder> ofCluster) {
+        clusterId = Optional.of(cluster);
+        founders = List.copyOf(ofCluster);
+        freeToken = Optional.empty();
+    }
+
+    /** The broker is free to found a cluster, unless a cluster has called for it. */
+    synchronized void free() {
+        if (freeToken.isEmpty() && invitation.isEmpty()) {
+            freeToken = Optional.of(UUID.randomUUID());
+        }
+    }
+
+    /** To be called before any request whose answer may make this broker a member. Returns whether the broker was free. */
+    synchronized boolean withdraw() {
+        boolean wasFree = freeToken.isPresent();
+        freeToken = Optional.empty();
+        return wasFree;
+    }
+
+    synchronized void listed(List<BrokerId> brokers) {
+        listed = List.copyOf(brokers);
+    }
+
+    /** The latest call of a cluster that has this broker's name as a member, while this broker has no cluster. */
+    synchronized Optional<ContactBroker> invitation() {
+        return invitation;
+    }
+
+    /** Sets the data directories that this broker's cluster has replaced. */
+    synchronized void fenced(List<UUID> directories) {
+        fenced = List.copyOf(directories);
+    }
+
+    synchronized List<UUID> fenced() {
+        return fenced;
+    }
+
+    /** Takes note of the data directories that a member of this broker's cluster knows to be replaced. */
+    void heardOfFenced(List<UUID> directories) {
+        if (directories.contains(self().directory())) {
+            fencedItself.complete(null);
+        }
+    }
+
+    /** Completes when the broker has learned that its own data directory was replaced. */
+    CompletableFuture<Void> fencedItself() {
+        return fencedItself;
+    }
+
+    synchronized DescribeFounding.Result describe() {
+        return new DescribeFounding.Result(self(), clusterId, freeToken, listed, founders);
+    }
+
+    ContactBroker.Result contact(ContactBroker request) {
+        Optional<String> own = note(request);
+        boolean isOfSameCluster = own.equals(Optional.of(request.clusterId()));
+        if (isOfSameCluster) {
+            heardOfFenced(request.fenced());
+        }
+        return new ContactBroker.Result(own, isOfSameCluster ? fenced() : List.of());
+    }
+
+    private synchronized Optional<String> note(ContactBroker request) {
+        if (!request.id().equals(self().id())) {
+            return clusterId; // the address was given to this broker, and the caller's member is elsewhere
+        }
+        if (clusterId.isEmpty()) {
+            invitation = Optional.of(request);
+            freeToken = Optional.empty();
+        } else if (!clusterId.get().equals(request.clusterId()) && !hasWarned) {
+            hasWarned = true;
+            LOG.log(
+                    Level.WARNING,
+                    "this broker belongs to cluster {0}, but cluster {1} expects its member {2} at this address. The"
+                            + " two clusters share no data. If this broker is meant for cluster {1}, start it with an"
+                            + " empty --data-dir. Otherwise stop the brokers at {3}",
+                    clusterId.get(),
+                    request.clusterId(),
+                    id,
+                    request.joinAddresses());
+        }
+        return clusterId;
+    }
+
+    private synchronized Founder self() {
+        if (self == null) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is starting up; try again in a moment");
+        }
+        return self;
+    }
+}

@@ -1,0 +1,93 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.JoinCluster;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
+import io.gokafka.broker.metadata.ClusterRecord.DirectoryFenced;
+import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/** When a broker with an empty disk takes the place of the member with its name. Pure. */
+public final class ReplacementDecisions {
+    /** The cluster remembers this many replaced data directories. */
+    static final int MOST_FENCED = 256;
+
+    private static final int MOST_NAMED = 5;
+
+    private ReplacementDecisions() {}
+
+    /** The member that a joining broker would replace, if that member has stopped. Empty for any other request. */
+    public static Optional<BrokerRegistered> replaced(ClusterImage image, JoinCluster request) {
+        boolean isEmptyDisk = request.clusterId().isEmpty() && !image.fenced().contains(request.directory());
+        return image.broker(request.id())
+                .filter(member -> !member.directory().equals(request.directory()))
+                .filter(_ -> isEmptyDisk && image.level().includes(FeatureLevel.OPERATIONS));
+    }
+
+    /** The directories that are remembered of these: each once, the last ones. */
+    public static List<UUID> latest(List<UUID> directories) {
+        List<UUID> distinct = directories.stream().distinct().toList();
+        return distinct.subList(Math.max(0, distinct.size() - MOST_FENCED), distinct.size());
+    }
+
+    /**
+     * Gives a member's name, number and replicas to a broker with an empty disk, and fences the member's data directory.
+     *
+     * @param stopped the data directory whose broker the caller knows to have stopped
+     */
+    static Decision<Boolean> replace(ClusterState state, JoinCluster request, UUID stopped) {
+        LevelDecisions.checkJoin(state, request);
+        ClusterDecisions.checkEndpoints(request.endpoints());
+        ClusterImage image = state.view();
+        BrokerRegistered member = replaced(image, request)
+                .filter(present -> present.directory().equals(stopped))
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNAVAILABLE, "broker '" + request.id() + "' has changed meanwhile; try again"));
+        refuseLossOfOnlyReplicas(image, member.id());
+        List<ClusterRecord> changes = new ArrayList<>(List.of(
+                new DirectoryFenced(stopped),
+                new BrokerRegistered(
+                        member.id(), member.number(), request.directory(), request.endpoints(), member.draining())));
+        changes.addAll(ClusterDecisions.rackChange(image, request));
+        return ClusterDecisions.decision(changes, true);
+    }
+
+    /** Refuses a data directory that was replaced. */
+    static void refuseFenced(ClusterImage image, JoinCluster request) {
+        if (image.fenced().contains(request.directory())) {
+            throw new RequestException(
+                    ErrorCode.BROKER_ID_TAKEN,
+                    "the data directory of broker '" + request.id()
+                            + "' is fenced: the cluster has replaced it by another directory with the same broker id."
+                            + " Start the broker on that directory, or on a new, empty one");
+        }
+    }
+
+    /** The old disk may only be unmounted, and it could not return once it is fenced. */
+    private static void refuseLossOfOnlyReplicas(ClusterImage image, BrokerId broker) {
+        List<BrokerId> alone = List.of(broker);
+        List<String> partitions = image.topics().values().stream()
+                .flatMap(topic -> IntStream.range(0, topic.partitionCount())
+                        .filter(p -> topic.replicas(p).equals(alone)
+                                || topic.placements().get(p).from().equals(alone))
+                        .mapToObj(p -> topic.name() + "-" + p))
+                .toList();
+        if (!partitions.isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.BROKER_ID_TAKEN,
+                    "broker '" + broker
+                            + "' has an empty data directory, but its old directory has the only replica of "
+                            + String.join(", ", partitions.subList(0, Math.min(MOST_NAMED, partitions.size())))
+                            + (partitions.size() > MOST_NAMED ? " and more" : "")
+                            + ". Start the broker on its old directory. If that directory is lost, delete these"
+                            + " topics, and start the broker again");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.gokafka.consensus.jgroups.stack;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.security.Security;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** Listens at a replication address without a channel, to learn whether brokers call there. Answers nobody. */
+public final class PeerCalls {
+    private static final System.Logger LOG = System.getLogger(PeerCalls.class.getName());
+
+    /** JGroups begins each connection with these bytes. A port scan or a TCP probe does not. */
+    private static final byte[] GREETING = "bela".getBytes(StandardCharsets.US_ASCII);
+
+    private static final int GREETING_MILLIS = 500;
+
+    private PeerCalls() {}
+
+    /** See {@link io.gokafka.api.consensus.ConsensusProvider#awaitPeer}. */
+    public static boolean await(HostPort bind, Security security, Duration atMost) {
+        try (PeerListener listener = new PeerListener(security)) {
+            listener.setReuseAddress(true);
+            listener.bind(new InetSocketAddress(InetAddress.getByName(bind.host()), bind.port()));
+            try {
+                return awaitGreeting(listener, System.nanoTime() + atMost.toNanos());
+            } finally {
+                listener.releaseAddress();
+            }
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "cannot listen on {0}: {1}", bind, e.getMessage());
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private static boolean awaitGreeting(PeerListener listener, long deadline) throws InterruptedException {
+        while (true) {
+            Optional<Socket> caller = listener.accept(Duration.ofNanos(deadline - System.nanoTime()));
+            if (caller.isEmpty() || greets(caller.get())) {
+                return caller.isPresent();
+            }
+        }
+    }
+
+    private static boolean greets(Socket caller) {
+        try (caller) {
+            caller.setSoTimeout(GREETING_MILLIS);
+            return Arrays.equals(GREETING, caller.getInputStream().readNBytes(GREETING.length));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}
