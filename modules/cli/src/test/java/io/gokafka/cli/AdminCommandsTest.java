@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RemoveBroker;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,21 @@ class AdminCommandsTest {
                 """), run("groups", "describe", "billing"));
         assertEquals("GROUP    TYPE      STATE  MEMBERS\nbilling  consumer  empty        0\n", run("groups", "list"));
         assertEquals("deleted group billing\n", run("groups", "delete", "billing"));
+    }
+
+    @Test
+    void deletedRecordsAreNoLag() {
+        run("groups", "reset", "billing", "--topic", "orders", "--to", "beginning", "--create");
+        cluster.answering(
+                ListOffsets.class,
+                list -> new ListOffsets.Result(
+                        list.query() instanceof ListOffsets.Query.Earliest && list.partition() == 1 ? 980 : 990, -1));
+
+        String described = run("groups", "describe", "billing");
+        assertTrue(described.endsWith("""
+                orders          0          0  990    0       -       -
+                orders          1          0  990   10       -       -
+                """), described);
     }
 
     @Test

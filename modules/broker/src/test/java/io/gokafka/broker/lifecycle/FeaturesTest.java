@@ -14,6 +14,7 @@ import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
@@ -95,6 +96,24 @@ final class FeaturesTest {
         features.add((_, _) -> context -> unhandled.removeAll(context.requests().kinds()));
         start(features);
         assertEquals(Set.of(), unhandled, "add a handler in RequestHandlers or in a feature");
+    }
+
+    @Test
+    void theConsoleAndTheMetricsCountLagFromTheStartOfTheLog() {
+        start(BuiltInFeatures.all());
+        assertServesRecords();
+        ask(produce(TestBatches.plain("second")));
+        ask(produce(TestBatches.plain("third")));
+        ask(new DeleteRecords(TOPIC, 0, 2, Duration.ofSeconds(20)));
+        commitOffset(0);
+
+        String offsets = http("/api/v1/groups/" + GROUP + "/offsets").body();
+        assertTrue(offsets.contains("\"end\":3,\"lag\":1"), offsets);
+        String labels = "{consumergroup=\"" + GROUP + "\",topic=\"" + TOPIC + "\"} ";
+        Await.until("a survey has the group", () -> http("/metrics").body().contains(labels));
+        String metrics = http("/metrics").body();
+        assertTrue(metrics.contains("kafka_consumergroup_lag_sum" + labels + "1\n"), metrics);
+        assertTrue(metrics.contains("gokafka_consumergroup_deleted_unread" + labels + "2\n"), metrics);
     }
 
     /** With an audit log, each request passes the rule that its feature has brought. */

@@ -1,5 +1,6 @@
 package io.gokafka.cli.command;
 
+import io.gokafka.api.ConsumerLag;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.GroupState;
@@ -21,15 +22,20 @@ final class GroupViews {
      *
      * @param partition the partition
      * @param committed where it goes on, if it has committed
+     * @param start the first offset of the log, if it could be found out
      * @param end the offset after the last record, if it could be found out
      * @param member who reads it now
      */
     record Row(
-            TopicPartition partition, OptionalLong committed, OptionalLong end, Optional<DescribeGroup.Member> member) {
+            TopicPartition partition,
+            OptionalLong committed,
+            OptionalLong start,
+            OptionalLong end,
+            Optional<DescribeGroup.Member> member) {
         /** How many records are left to read. */
         OptionalLong lag() {
-            return committed.orElse(-1) >= 0 && end.isPresent()
-                    ? OptionalLong.of(Math.max(0, end.getAsLong() - committed.getAsLong()))
+            return committed.orElse(-1) >= 0 && start.isPresent() && end.isPresent()
+                    ? OptionalLong.of(ConsumerLag.of(committed.getAsLong(), start.getAsLong(), end.getAsLong()))
                     : OptionalLong.empty();
         }
     }
@@ -111,6 +117,7 @@ final class GroupViews {
                 .field("topic", row.partition().topic())
                 .field("partition", row.partition().partition());
         number(json, "committed", row.committed());
+        number(json, "start", row.start());
         number(json, "end", row.end());
         number(json, "lag", row.lag());
         json.field("member", row.member().map(DescribeGroup.Member::id).orElse(null))

@@ -57,7 +57,8 @@ final class GroupsDescribeCommand implements Command {
                         Optional.ofNullable(offsets.get(p))
                                 .map(o -> OptionalLong.of(o.offset()))
                                 .orElseGet(OptionalLong::empty),
-                        led.contains(p) ? end(client, p) : OptionalLong.empty(),
+                        led.contains(p) ? offset(client, p, new ListOffsets.Query.Earliest()) : OptionalLong.empty(),
+                        led.contains(p) ? offset(client, p, new ListOffsets.Query.Latest()) : OptionalLong.empty(),
                         Optional.ofNullable(readers.get(p))))
                 .toList();
     }
@@ -72,9 +73,9 @@ final class GroupsDescribeCommand implements Command {
     }
 
     /** A topic that was deleted, or a partition that has just lost its leader, leaves a gap in the table. */
-    private static OptionalLong end(GokafkaClient client, TopicPartition partition) {
+    private static OptionalLong offset(GokafkaClient client, TopicPartition partition, ListOffsets.Query query) {
         try {
-            return OptionalLong.of(client.topics().offset(partition, new ListOffsets.Query.Latest()));
+            return OptionalLong.of(client.topics().offset(partition, query));
         } catch (RequestException | OperationTimeoutException e) {
             return OptionalLong.empty();
         }

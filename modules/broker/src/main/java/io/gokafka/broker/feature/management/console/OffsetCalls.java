@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.management.console;
 
+import io.gokafka.api.ConsumerLag;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
@@ -48,21 +49,27 @@ final class OffsetCalls {
                 TopicPartition::topic);
         return page.with(Call.each(page.items(), where -> {
             Optional<Long> offset = Optional.ofNullable(committed.get(where));
-            Optional<Long> end = end(call, where);
+            Optional<Long> end = find(call, where, Positions.END);
             return new Row(
                     where.topic(),
                     where.partition(),
                     offset,
                     end,
-                    offset.flatMap(at -> end.map(last -> last - at)),
+                    offset.flatMap(at -> end.flatMap(last -> lag(call, where, at, last))),
                     Optional.ofNullable(readers.get(where)));
         }));
     }
 
+    private static Optional<Long> lag(Call call, TopicPartition where, long committed, long end) {
+        return committed >= end
+                ? Optional.of(0L)
+                : find(call, where, Positions.START).map(start -> ConsumerLag.of(committed, start, end));
+    }
+
     /** A partition without a leader does not hide the others. */
-    private static Optional<Long> end(Call call, TopicPartition where) {
+    private static Optional<Long> find(Call call, TopicPartition where, ListOffsets.Query query) {
         try {
-            return Optional.of(Positions.find(call, where, Positions.END));
+            return Optional.of(Positions.find(call, where, query));
         } catch (RequestException _) {
             return Optional.empty();
         }

@@ -18,8 +18,13 @@ record ExporterMetrics(Exposition out) {
         positions(
                 groups,
                 "kafka_consumergroup_lag",
-                "The high watermark less the committed offset",
+                "The high watermark less the committed offset, or less the log's start if that is higher",
                 GroupLag.Position::lag);
+        out.gauge(
+                "gokafka_consumergroup_deleted_unread",
+                "Offsets between a group's committed offsets and the logs' starts.");
+        groups.forEach(group -> group.sumByTopic(GroupLag.Position::deleted)
+                .forEach((topic, sum) -> out.add(sum, GROUP, group.name(), TOPIC, topic)));
     }
 
     private void positions(List<GroupLag> groups, String name, String help, ToLongFunction<GroupLag.Position> value) {

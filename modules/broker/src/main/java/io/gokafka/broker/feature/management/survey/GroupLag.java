@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.management.survey;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.ConsumerLag;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.GroupState;
 import java.util.ArrayList;
@@ -17,8 +18,14 @@ import java.util.function.ToLongFunction;
  * @param positions by topic and partition; without partitions whose end no broker has told
  */
 public record GroupLag(String name, BrokerId coordinator, GroupState state, int members, List<Position> positions) {
-    /** A committed offset, and how far it is behind the high watermark. The two are not of one instant, so a lag below 0 counts as 0. */
-    public record Position(String topic, int partition, long offset, long lag) {}
+    /**
+     * A group's place in a partition.
+     *
+     * @param offset the committed offset
+     * @param lag the offsets that are left to read; see {@link ConsumerLag}
+     * @param deleted the offsets between the committed offset and the log's start, which the group can no longer read
+     */
+    public record Position(String topic, int partition, long offset, long lag, long deleted) {}
 
     static GroupLag of(DescribeUsage.Group group, BrokerId coordinator, Map<String, TopicFigures> topics) {
         List<Position> positions = new ArrayList<>();
@@ -27,7 +34,11 @@ public record GroupLag(String name, BrokerId coordinator, GroupState state, int 
                         .flatMap(topic -> topic.partition(where.partition()))
                         .filter(partition -> partition.isKnown() && offset >= 0)
                         .ifPresent(partition -> positions.add(new Position(
-                                where.topic(), where.partition(), offset, Math.max(0, partition.end() - offset)))));
+                                where.topic(),
+                                where.partition(),
+                                offset,
+                                ConsumerLag.of(offset, partition.start(), partition.end()),
+                                Math.max(0, partition.start() - offset)))));
         return new GroupLag(group.name(), coordinator, group.state(), group.members(), positions);
     }
 
