@@ -14,6 +14,27 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A broker is down or cut off. 'gokafka status' says which."
+      - alert: GokafkaBrokersComeAndGo
+        expr: max by (job) (increase(gokafka_brokers_lost_total[15m])) / max by (job) (kafka_brokers + gokafka_cluster_brokers_down) > 1.5
+        labels: {severity: warning}
+        annotations:
+          summary: "Brokers become unreachable more often than a rolling restart explains. Their logs say which."
+      - alert: GokafkaBrokerKeepsRestarting
+        expr: changes(process_start_time_seconds[30m]) * on (job, instance) max by (job, instance) (gokafka_build_info) > 2
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has restarted {{ $value }} times in half an hour. Read the end of its last log."
+      - alert: GokafkaBrokerFroze
+        expr: increase(gokafka_frozen_seconds_total[10m]) > 5
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} did not run for some seconds. Its log says whether garbage collection was the cause."
+      - alert: GokafkaHeapNearlyFull
+        expr: min_over_time(jvm_memory_used_bytes{area="heap"}[10m]) / jvm_memory_max_bytes * on (job, instance) max by (job, instance) (gokafka_build_info) > 0.85
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The heap of {{ $labels.instance }} stays nearly full. Raise its memory limit, or GOKAFKA_HEAP."
       - alert: GokafkaMetadataWithoutLeader
         expr: max by (job) (gokafka_cluster_metadata_has_leader) == 0
         for: 1m
@@ -62,6 +83,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Group {{ $labels.consumergroup }} falls behind on {{ $labels.topic }}. Start or add consumers."
+      - alert: GokafkaRecordsDeletedUnread
+        expr: delta(gokafka_consumergroup_deleted_unread[15m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Records of {{ $labels.topic }} were deleted before group {{ $labels.consumergroup }} committed them. Add consumers, lengthen retention, or delete the group."
+      - alert: GokafkaMembersKeepTimingOut
+        expr: sum by (job) (increase(gokafka_group_member_timeouts_total[5m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Consumers have been timing out for a quarter of an hour. The brokers' logs name their groups."
       - alert: GokafkaCertificateExpires
         expr: (gokafka_certificate_expiry_timestamp_seconds - time()) / 86400 < 14
         for: 1h

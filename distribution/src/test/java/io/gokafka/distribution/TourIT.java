@@ -63,6 +63,8 @@ class TourIT {
             }
             for (BrokerNode node : cluster.nodes()) {
                 assertEquals(143, node.stop(), node.logText());
+                assertTrue(node.logText().contains("it has received SIGTERM"), node.logText());
+                assertTrue(node.logText().contains("has stopped in good order"), node.logText());
             }
             for (BrokerNode node : cluster.nodes()) {
                 node.start();

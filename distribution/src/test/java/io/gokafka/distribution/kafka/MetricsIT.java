@@ -81,6 +81,16 @@ class MetricsIT {
         promtool("", "check", "rules", SHIPPED.resolve("alerts.yml").toString());
     }
 
+    @Test
+    void alertsFireInTheirStatesAndNotInARollingRestart() throws Exception {
+        Tools.require(BIN + "promtool", "--version");
+        promtool(
+                "",
+                "test",
+                "rules",
+                Path.of("src/test/resources/alerts-test.yml").toAbsolutePath().toString());
+    }
+
     /** Those of the panels, and those of the rules without their thresholds. This cluster has no certificate. */
     private static List<String> queries() throws Exception {
         List<String> all = new ArrayList<>();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -24,6 +25,7 @@ public final class ReplicaReports {
     private final Map<PartitionKey, Set<BrokerId>> behind = new ConcurrentHashMap<>();
     private final Map<PartitionKey, Long> ended = new ConcurrentHashMap<>();
     private final Map<BrokerId, ReplicaReport> others = new ConcurrentHashMap<>();
+    private final AtomicLong changes = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     /** Begins after that of any life before: versions do not come as often as milliseconds pass. */
@@ -36,7 +38,13 @@ public final class ReplicaReports {
         absences.onChange(this::change);
     }
 
+    /** A number that grows whenever this broker's report or another broker's report changes. */
+    public long changes() {
+        return changes.get();
+    }
+
     private void change() {
+        changes.incrementAndGet();
         lock.lock();
         try {
             version++;
@@ -124,12 +132,16 @@ public final class ReplicaReports {
 
     /** Another broker has said something else. */
     void told(BrokerId by, ReplicaReport report) {
-        others.put(by, report);
+        ReplicaReport before = others.put(by, report);
+        if (before == null || before.version() != report.version()) {
+            changes.incrementAndGet();
+        }
     }
 
     /** Another broker says nothing any more. */
     void isSilent(BrokerId broker) {
         others.remove(broker);
+        changes.incrementAndGet();
     }
 
     /** Nobody waits any longer. */

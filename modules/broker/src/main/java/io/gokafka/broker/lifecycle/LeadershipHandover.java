@@ -22,10 +22,9 @@ final class LeadershipHandover {
 
     /** Hands over what is led here, all at once; returns when that is done or the time is up. */
     static void handOver(List<Replica> replicas, BrokerId self, Set<BrokerId> reachable, Duration atMost) {
-        List<CompletableFuture<Void>> transfers = replicas.stream()
-                .filter(Replica::isLeader)
-                .map(replica -> handOver(replica, self, reachable))
-                .toList();
+        List<Replica> led = replicas.stream().filter(Replica::isLeader).toList();
+        List<CompletableFuture<Void>> transfers =
+                led.stream().map(replica -> handOver(replica, self, reachable)).toList();
         try {
             CompletableFuture.allOf(transfers.toArray(CompletableFuture[]::new))
                     .get(atMost.toMillis(), TimeUnit.MILLISECONDS);
@@ -33,6 +32,11 @@ final class LeadershipHandover {
             LOG.log(Level.DEBUG, "some partitions keep their leader until it is gone: {0}", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+        if (!led.isEmpty() && reachable.size() > 1) {
+            long handedOver =
+                    led.stream().filter(replica -> !replica.isLeader()).count();
+            LOG.log(Level.INFO, "handed over " + handedOver + " of this broker's " + led.size() + " leaderships");
         }
     }
 

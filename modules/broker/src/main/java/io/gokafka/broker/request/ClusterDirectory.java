@@ -98,6 +98,11 @@ public final class ClusterDirectory {
                 metadata.image().rack(broker.id()));
     }
 
+    /** Calls a listener whenever a broker becomes reachable or unreachable. The listener must not block. */
+    public void onReachableChange(Runnable listener) {
+        consensus.onReachableChange(_ -> listener.run());
+    }
+
     /** Whether a broker can be reached from here. */
     boolean isReachable(BrokerId broker) {
         return consensus.reachable().contains(broker);

@@ -34,6 +34,7 @@ import io.gokafka.broker.feature.group.GroupCoordinator;
 import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.group.GroupServices;
 import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.InternalTopics;
@@ -168,7 +169,8 @@ public final class BrokerWorld implements AutoCloseable {
                 new ImageTopics(metadata::latest),
                 clock,
                 () -> metadata.image().level(),
-                transactions);
+                transactions,
+                new MemberTimeouts());
         groups = new CoordinatorRuntime<>(groupServices.coordinatorType(), metadata, hosted, directory, isServing::get);
         factory = new PartitionFactory(
                 slices.storage(),

@@ -1,6 +1,7 @@
 package io.gokafka.cli.local;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -30,12 +31,19 @@ final class BrokerLog {
         Arrays.stream(root.getHandlers()).forEach(root::removeHandler);
         MemoryGuard guard = new MemoryGuard(err);
         guard.start();
-        root.addHandler(new ErrorHandler(err, guard));
+        ErrorHandler handler = new ErrorHandler(err, guard);
+        root.addHandler(handler);
+        Thread.ofPlatform().daemon().name("log-summaries").start(handler::writeSummaries);
         root.setLevel(Level.INFO);
         Map<String, Level> levels = new HashMap<>(Map.of("io.gokafka", debug ? Level.FINE : Level.INFO));
         LIBRARIES.forEach(library -> levels.put(library, Level.WARNING));
         held = levels.keySet().stream().collect(Collectors.toMap(name -> name, Logger::getLogger));
         held.forEach((name, logger) -> logger.setLevel(levels.get(name)));
+    }
+
+    /** Writes the summaries of repeated lines that are not due yet; for the end of the process. */
+    static void flush() {
+        Arrays.stream(Logger.getLogger("").getHandlers()).forEach(Handler::flush);
     }
 
     /** Writes JSON from now on. */
@@ -45,8 +53,11 @@ final class BrokerLog {
 
     /** {@link java.util.logging.ConsoleHandler} would take a lock around the formatting, and its format from a file. */
     private static final class ErrorHandler extends Handler {
+        private static final Duration SUMMARY_CHECK = Duration.ofSeconds(5);
+
         private final PrintStream err;
         private final MemoryGuard guard;
+        private final RepeatedLines repeated = new RepeatedLines(System::nanoTime);
 
         ErrorHandler(PrintStream err, MemoryGuard guard) {
             this.err = err;
@@ -57,14 +68,32 @@ final class BrokerLog {
         @Override
         public void publish(LogRecord entry) {
             if (isLoggable(entry)) {
-                err.print(getFormatter().format(entry));
-                err.flush();
+                if (repeated.admits(entry)) {
+                    write(entry);
+                }
                 guard.check(entry.getThrown());
+            }
+        }
+
+        private void write(LogRecord entry) {
+            err.print(getFormatter().format(entry));
+            err.flush();
+        }
+
+        void writeSummaries() {
+            try {
+                while (true) {
+                    Thread.sleep(SUMMARY_CHECK);
+                    repeated.dueSummaries().forEach(this::write);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
             }
         }
 
         @Override
         public void flush() {
+            repeated.allSummaries().forEach(this::write);
             err.flush();
         }
 

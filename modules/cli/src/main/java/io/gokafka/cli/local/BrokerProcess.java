@@ -25,12 +25,14 @@ import java.util.stream.Collectors;
 
 /** A broker in this process: it runs until a signal or a fault stops it. */
 public final class BrokerProcess {
-    private static final System.Logger LOG = System.getLogger(BrokerProcess.class.getName());
 
     private static final String READY = " is ready: ";
 
     /** What closing may take beyond what the configuration grants for handing over leadership. */
     private static final Duration MARGIN = Duration.ofSeconds(15);
+
+    /** Not static: the first logger fixes the JDK's log manager, so {@link #configureLogging} must come before it. */
+    private final System.Logger log = System.getLogger(BrokerProcess.class.getName());
 
     private final Terminal terminal;
     private final StopSignal stop;
@@ -59,14 +61,15 @@ public final class BrokerProcess {
         IdleCollections.start();
         dataDirectory(config).ifPresent(data -> {
             NewBroker.check(config, source, data);
-            LOG.log(System.Logger.Level.INFO, "configuration: {0}; data: {1}", source, data);
+            log.log(System.Logger.Level.INFO, "configuration: {0}; data: {1}", source, data);
         });
         Plugins plugins = Plugins.discover(Installation.current().pluginFolders(config.settings()));
         Broker broker = Broker.start(config, plugins);
         Duration handover = BrokerConfig.from(config.settings()).shutdownTimeout();
         // Beside the hook's thread: a close that never ended would keep the process, and with it the ports and the data
         // directory.
-        stop.onStop(() -> Thread.ofPlatform().daemon().name("closing").start(broker::close), handover.plus(MARGIN));
+        stop.onStop(
+                () -> Thread.ofPlatform().daemon().name("closing").start(() -> close(broker)), handover.plus(MARGIN));
         try {
             CompletableFuture.anyOf(broker.ready(), broker.terminated()).get();
             if (!broker.terminated().isDone()) {
@@ -74,11 +77,19 @@ public final class BrokerProcess {
                 terminal.out().flush();
             }
             broker.terminated().get();
+            BrokerLog.flush();
+            log.log(System.Logger.Level.INFO, "the broker has stopped in good order");
             return ExitCode.OK;
         } catch (ExecutionException e) {
             broker.close();
+            BrokerLog.flush();
             throw stopped(e);
         }
+    }
+
+    private void close(Broker broker) {
+        log.log(System.Logger.Level.INFO, "the broker stops: it has received SIGTERM, SIGINT (Ctrl-C) or SIGHUP");
+        broker.close();
     }
 
     /** Empty when the configuration is wrong: the broker tells all that is, as soon as its plugins are known. */
@@ -99,7 +110,7 @@ public final class BrokerProcess {
     /** A container's log has standard output and standard error together. */
     private static String asJson(String line) {
         LogRecord entry = new LogRecord(java.util.logging.Level.INFO, line);
-        entry.setLoggerName(LOG.getName());
+        entry.setLoggerName(BrokerProcess.class.getName());
         return new JsonFormatter().format(entry).strip();
     }
 

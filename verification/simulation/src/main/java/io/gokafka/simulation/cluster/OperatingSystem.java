@@ -46,6 +46,12 @@ public final class OperatingSystem {
         return Optional.empty();
     }
 
+    /** The garbage collections of the real JVM take no simulated time. */
+    @Replaces("io.gokafka.broker.feature.management.incident.PauseWatch")
+    public static long collectionMillis() {
+        return 0;
+    }
+
     /** The lock of a data directory ends with the process. */
     @Replaces(FILE)
     public static FileChannel open(Path file, Set<? extends OpenOption> options, FileAttribute<?>[] attributes)

@@ -12,4 +12,9 @@ import java.util.List;
 public interface GroupUsage {
     /** The groups that this broker coordinates. Waits for up to a second; the groups of a coordinator that has not answered by then are missing. */
     List<DescribeUsage.Group> groups();
+
+    /** How many members this broker has removed for a timeout since its start. */
+    default long memberTimeouts() {
+        return 0;
+    }
 }

@@ -26,6 +26,7 @@ import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupRecordCodec;
 import io.gokafka.broker.feature.group.state.GroupsState;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.StateOperations;
 import io.gokafka.broker.state.StateRecord;
@@ -65,8 +66,12 @@ final class ClassicCoordinator {
     /** Groups whose tick is under way: a slow log does not make ticks pile up. */
     private final Set<String> ticking = ConcurrentHashMap.newKeySet();
 
-    ClassicCoordinator(StateOperations<GroupsState> operations, GroupSettings settings, CoordinatorClock clock) {
-        this(operations, settings, clock, () -> UUID.randomUUID().toString());
+    ClassicCoordinator(
+            StateOperations<GroupsState> operations,
+            GroupSettings settings,
+            CoordinatorClock clock,
+            MemberTimeouts timeouts) {
+        this(operations, settings, clock, timeouts, () -> UUID.randomUUID().toString());
     }
 
     /** With a source of what tells the ids of members apart. */
@@ -74,12 +79,17 @@ final class ClassicCoordinator {
             StateOperations<GroupsState> operations,
             GroupSettings settings,
             CoordinatorClock clock,
+            MemberTimeouts timeouts,
             Supplier<String> uniqueness) {
         this.operations = operations;
         this.decider = new Decider<>(operations);
         this.maxGroups = settings.bounds().groups();
         this.groups = new LiveGroups(new ClassicRules(
-                settings.classic(), settings.maxMembers(), new Times(clock.nanos(), clock::millis), uniqueness));
+                settings.classic(),
+                settings.maxMembers(),
+                new Times(clock.nanos(), clock::millis),
+                timeouts,
+                uniqueness));
     }
 
     /**

@@ -30,6 +30,7 @@ import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.feature.group.state.PartitionSets;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.feature.group.topics.Topics;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.state.StateOperations;
@@ -79,7 +80,8 @@ public final class GroupCoordinator implements Coordinator.Transactional {
             GroupSettings settings,
             GroupOverrides overrides,
             CoordinatorClock clock,
-            Transactions transactions) {
+            Transactions transactions,
+            MemberTimeouts timeouts) {
         this(
                 operations,
                 topics,
@@ -87,6 +89,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
                 overrides,
                 clock,
                 transactions,
+                timeouts,
                 () -> UUID.randomUUID().toString());
     }
 
@@ -98,13 +101,14 @@ public final class GroupCoordinator implements Coordinator.Transactional {
             GroupOverrides overrides,
             CoordinatorClock clock,
             Transactions transactions,
+            MemberTimeouts timeouts,
             Supplier<String> uniqueness) {
         this.partition = transactions.partition();
         this.operations = operations;
         this.clock = clock;
         Topics topics = new Topics(view);
         HeartbeatTimes heartbeats = new HeartbeatTimes(overrides, settings);
-        this.classic = new ClassicCoordinator(operations, settings, clock);
+        this.classic = new ClassicCoordinator(operations, settings, clock, timeouts);
         this.writer = new GroupWriter(
                 new Decider<>(operations), classic, settings.bounds().groups());
         this.membership = new MembershipDecisions(topics, heartbeats);
@@ -119,7 +123,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         this.classicRequests =
                 new ClassicRequests(writer, members, new Leaving(membership, migration), sessions, clock, uniqueness);
         this.maintenance = new Maintenance(
-                writer, membership, migration, new OffsetUpkeep(topics, settings, checks), sessions, clock);
+                writer, membership, migration, new OffsetUpkeep(topics, settings, checks), sessions, clock, timeouts);
     }
 
     /** The partition of {@code __consumer_offsets} that holds these groups. */

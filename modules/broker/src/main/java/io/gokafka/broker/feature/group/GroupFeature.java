@@ -14,6 +14,7 @@ import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.contract.TransactionOutcomes;
 import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
@@ -58,7 +59,8 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
                 new ImageTopics(kernel.metadata()::latest),
                 clock,
                 () -> kernel.metadata().image().level(),
-                context.find(TransactionCheck.class).orElse(TransactionCheck.NONE));
+                context.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
+                new MemberTimeouts());
         CoordinatorRuntime<GroupCoordinator> coordinators = CoordinatorInstallation.install(
                 context,
                 services.coordinatorType(),
@@ -70,16 +72,25 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);
             context.addJob(Worker.of("hanging-offsets", HANGING_OFFSETS_INTERVAL, offsets::look));
         });
-        context.provide(GroupUsage.class, () -> usage(coordinators));
+        context.provide(GroupUsage.class, new Usage(coordinators, services.timeouts()));
     }
 
-    private static List<DescribeUsage.Group> usage(CoordinatorRuntime<GroupCoordinator> coordinators) {
-        List<CompletableFuture<List<DescribeUsage.Group>>> asked = coordinators.leading().stream()
-                .map(coordinator -> coordinator
-                        .usage()
-                        .exceptionally(_ -> List.of())
-                        .completeOnTimeout(List.of(), USAGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
-                .toList();
-        return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+    private record Usage(CoordinatorRuntime<GroupCoordinator> coordinators, MemberTimeouts timeouts)
+            implements GroupUsage {
+        @Override
+        public long memberTimeouts() {
+            return timeouts.count();
+        }
+
+        @Override
+        public List<DescribeUsage.Group> groups() {
+            List<CompletableFuture<List<DescribeUsage.Group>>> asked = coordinators.leading().stream()
+                    .map(coordinator -> coordinator
+                            .usage()
+                            .exceptionally(_ -> List.of())
+                            .completeOnTimeout(List.of(), USAGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
+                    .toList();
+            return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+        }
     }
 }

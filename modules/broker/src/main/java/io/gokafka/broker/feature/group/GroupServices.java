@@ -8,6 +8,7 @@ import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.feature.group.config.GroupOverrides;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.state.GroupsState;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.function.Supplier;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
  * @param clock the time
  * @param level what may be written into the log of groups
  * @param transactions asks the coordinators of transactions
+ * @param timeouts logs and counts the members that time out
  */
 public record GroupServices(
         GroupSettings settings,
@@ -28,7 +30,8 @@ public record GroupServices(
         TopicView topics,
         CoordinatorClock clock,
         Supplier<FeatureLevel> level,
-        TransactionCheck transactions) {
+        TransactionCheck transactions,
+        MemberTimeouts timeouts) {
     /** The group coordinator, for a {@link CoordinatorRuntime}. */
     public CoordinatorType<GroupsState, GroupCoordinator> coordinatorType() {
         return new CoordinatorType<>(
@@ -44,6 +47,7 @@ public record GroupServices(
                         settings,
                         overrides,
                         clock,
-                        new Transactions(context.partition(), transactions, level)));
+                        new Transactions(context.partition(), transactions, level),
+                        timeouts));
     }
 }

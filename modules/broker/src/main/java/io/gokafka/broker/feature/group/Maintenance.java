@@ -7,8 +7,8 @@ import io.gokafka.broker.feature.group.consumer.MembershipDecisions;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.state.StateOperations;
-import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -42,6 +42,7 @@ final class Maintenance {
     private final OffsetUpkeep upkeep;
     private final Sessions sessions;
     private final CoordinatorClock clock;
+    private final MemberTimeouts timeouts;
     private final MaintenanceFailures failures = new MaintenanceFailures();
     private final LateTransactions late;
     private final LeaderTask task;
@@ -58,7 +59,8 @@ final class Maintenance {
             Migration migration,
             OffsetUpkeep upkeep,
             Sessions sessions,
-            CoordinatorClock clock) {
+            CoordinatorClock clock,
+            MemberTimeouts timeouts) {
         this.writer = writer;
         this.operations = writer.operations();
         this.migration = migration;
@@ -66,6 +68,7 @@ final class Maintenance {
         this.upkeep = upkeep;
         this.sessions = sessions;
         this.clock = clock;
+        this.timeouts = timeouts;
         this.task = new LeaderTask(operations, this::maintainAll, Maintenance::report);
         this.late = new LateTransactions(clock);
         this.membersDue = new AtomicLong(clock.deadline(Duration.ZERO));
@@ -136,11 +139,8 @@ final class Maintenance {
                     Outcome<Boolean> outcome = membership.maintain(group, overdue, clock.millis());
                     return migration.downgrading(group, new Outcome<>(outcome.changes(), overdue));
                 })
-                .thenAccept(removed -> removed.forEach(member -> LOG.log(
-                        System.Logger.Level.INFO,
-                        "group {0}: removed member {1}, which was not heard of or did not give up partitions in time",
-                        Printable.text(name),
-                        Printable.text(member))));
+                .thenAccept(removed -> removed.forEach(
+                        member -> timeouts.removed(name, member, "sent no heartbeat or did not give up partitions")));
     }
 
     /** What this leaves for later no one sees: of a deleted topic no offsets are told. */

@@ -18,6 +18,9 @@ import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.management.console.Backend;
 import io.gokafka.broker.feature.management.console.ClusterRequests;
 import io.gokafka.broker.feature.management.console.Site;
+import io.gokafka.broker.feature.management.incident.IncidentWatch;
+import io.gokafka.broker.feature.management.incident.PauseWatch;
+import io.gokafka.broker.feature.management.metrics.IncidentMetrics;
 import io.gokafka.broker.feature.management.metrics.LogLevels;
 import io.gokafka.broker.feature.management.metrics.Meters;
 import io.gokafka.broker.feature.management.metrics.MetricsPage;
@@ -33,7 +36,7 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * The console and its API, metrics, the survey of the cluster, and log levels. The settings are the {@link MonitoringKeys}; every broker knows them,
+ * The console and its API, metrics, the survey of the cluster, the log of incidents, and log levels. The settings are the {@link MonitoringKeys}; every broker knows them,
  * because {@code BrokerKeys.all()} is released with them.
  */
 public final class ManagementFeature implements BrokerFeature {
@@ -88,6 +91,10 @@ public final class ManagementFeature implements BrokerFeature {
                             kernel.self(), kernel.metadata(), kernel.directory(), usage, kernel.peers(), clock),
                     meters.isOn());
             context.addJob(surveyor.job());
+            IncidentWatch incidents = new IncidentWatch(kernel);
+            PauseWatch pauses = new PauseWatch();
+            context.addJob(incidents.job());
+            context.addJob(pauses.job());
 
             RequestRouter router = context.requests();
             router.addBlocking(DescribeUsage.class, (_, _) -> usage.describe());
@@ -97,8 +104,14 @@ public final class ManagementFeature implements BrokerFeature {
                             new Denials(security.ports().rights(), client).status(surveyor.fresh(STATUS_TIMEOUT)));
             router.addBlocking(AlterLogLevels.class, (request, _) -> levels.alter(request));
 
-            MetricsPage metrics =
-                    new MetricsPage(kernel.self(), meters, surveyor, usage, security, kernel.reports()::electionsWon);
+            MetricsPage metrics = new MetricsPage(
+                    kernel.self(),
+                    meters,
+                    surveyor,
+                    usage,
+                    security,
+                    kernel.reports()::electionsWon,
+                    new IncidentMetrics(incidents, pauses, groups));
             context.addRoutes(new Site(settings, backend(kernel, surveyor, clock), metrics)::answer);
         }
 

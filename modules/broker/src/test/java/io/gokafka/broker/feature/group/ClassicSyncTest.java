@@ -172,6 +172,7 @@ final class ClassicSyncTest {
         ClassicGeneration empty = world.stored().orElseThrow();
         assertEquals(2, empty.number());
         assertEquals(Map.of(), empty.members());
+        assertEquals(2, world.timeouts.count());
         assertEquals(world.millis(), empty.emptySince());
         assertEquals(Optional.of(GroupState.EMPTY), world.state());
         assertEquals(3, world.stable(1).getFirst().generation());

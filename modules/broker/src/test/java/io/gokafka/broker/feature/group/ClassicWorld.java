@@ -11,6 +11,7 @@ import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.classic.ClassicSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.state.Decision;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -33,11 +34,13 @@ final class ClassicWorld {
     static final Duration TICK = Duration.ofMillis(100);
 
     // Members are removed by the hundred. Held, for a logger that nobody holds is collected, and its level with it.
-    private static final Logger REMOVALS = Logger.getLogger(ClassicGeneration.class.getPackageName());
+    private static final Logger REMOVALS = Logger.getLogger(MemberTimeouts.class.getName());
 
     static {
         REMOVALS.setLevel(Level.WARNING);
     }
+
+    final MemberTimeouts timeouts = new MemberTimeouts();
 
     final InMemoryOperations operations = new InMemoryOperations();
     private final GroupSettings settings;
@@ -224,6 +227,7 @@ final class ClassicWorld {
                 operations,
                 settings,
                 new CoordinatorClock(() -> now, () -> millis() * 1_000_000),
+                timeouts,
                 () -> "%04d".formatted(ids++));
     }
 }

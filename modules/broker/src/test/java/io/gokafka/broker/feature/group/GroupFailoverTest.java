@@ -40,6 +40,7 @@ final class GroupFailoverTest {
         beatFor(Duration.ofSeconds(4));
         assertLoads(6, 6);
         assertEquals(2, world.describe().members().size());
+        assertEquals(1, world.timeouts.count());
     }
 
     @Test

@@ -27,6 +27,7 @@ import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.time.InstantSource;
@@ -61,7 +62,8 @@ final class GroupPartitionTest {
                 new OneTopic(),
                 new CoordinatorClock(InstantSource.system(), System::nanoTime),
                 () -> FeatureLevel.NEWEST,
-                (transaction, producer, asking) -> CompletableFuture.completedFuture(1L));
+                (transaction, producer, asking) -> CompletableFuture.completedFuture(1L),
+                new MemberTimeouts());
         return CoordinatorPartition.open(
                 services.coordinatorType(),
                 new TopicPartition(TopicNames.CONSUMER_OFFSETS, 0),

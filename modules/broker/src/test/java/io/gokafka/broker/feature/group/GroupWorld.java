@@ -16,6 +16,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
@@ -43,11 +44,13 @@ final class GroupWorld {
     static final Duration TICK = Duration.ofMillis(500);
 
     // Members are removed by the hundred. Held, for a logger that nobody holds is collected, and its level with it.
-    private static final Logger REMOVALS = Logger.getLogger(Maintenance.class.getName());
+    private static final Logger REMOVALS = Logger.getLogger(MemberTimeouts.class.getName());
 
     static {
         REMOVALS.setLevel(Level.WARNING);
     }
+
+    final MemberTimeouts timeouts = new MemberTimeouts();
 
     final InMemoryOperations operations = new InMemoryOperations();
     final Map<String, Integer> topics = new HashMap<>();
@@ -196,6 +199,7 @@ final class GroupWorld {
                 OFFSETS,
                 (transaction, producer, partition) -> check.check(transaction, producer, partition),
                 () -> level);
-        return new GroupCoordinator(operations, known, settings, known, clock, transactions, () -> "" + ids++);
+        return new GroupCoordinator(
+                operations, known, settings, known, clock, transactions, timeouts, () -> "" + ids++);
     }
 }

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.group.classic;
 
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import java.util.function.Supplier;
 
 /**
@@ -8,9 +9,11 @@ import java.util.function.Supplier;
  * @param settings what an operator has set
  * @param maxMembers the most members of one group
  * @param times the clocks
+ * @param timeouts logs and counts the members that time out
  * @param uniqueness makes what tells the ids of members apart; never twice the same
  */
-public record ClassicRules(ClassicSettings settings, int maxMembers, Times times, Supplier<String> uniqueness) {
+public record ClassicRules(
+        ClassicSettings settings, int maxMembers, Times times, MemberTimeouts timeouts, Supplier<String> uniqueness) {
     /** An id is checked like a group's name wherever it comes back: no more than 249 printable characters. */
     private static final int MAX_PREFIX = 200;
 

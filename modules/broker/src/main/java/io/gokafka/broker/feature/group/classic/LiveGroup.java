@@ -208,11 +208,7 @@ public final class LiveGroup {
     /** Begins the next generation without those who have not joined again; a static member may still come back. */
     void beginGeneration() {
         for (LiveMember absent : roster.absent()) {
-            LOG.log(
-                    Level.INFO,
-                    "group {0}: removed member {1}, which did not join again in time",
-                    Printable.text(name),
-                    Printable.text(absent.id));
+            rules.timeouts().removed(name, absent.id, "did not join again");
             roster.remove(absent);
         }
         if (roster.isEmpty()) {

@@ -1,14 +1,11 @@
 package io.gokafka.broker.feature.group.classic;
 
-import io.gokafka.broker.text.Printable;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /** What happens in a group when somebody's time is up. For the thread of the groups' state. */
 final class Overdue {
-    private static final System.Logger LOG = System.getLogger(Overdue.class.getName());
 
     private final LiveGroup group;
     private final Roster roster;
@@ -59,11 +56,7 @@ final class Overdue {
         List<LiveMember> silent =
                 roster.members().stream().filter(m -> m.isSilent(times)).toList();
         for (LiveMember member : silent) {
-            LOG.log(
-                    Level.INFO,
-                    "group {0}: removed member {1}, which was not heard of",
-                    Printable.text(group.name()),
-                    Printable.text(member.id));
+            group.rules().timeouts().removed(group.name(), member.id, "sent no heartbeat");
             group.remove(member);
         }
         new Attendance(group).afterRemoval(!silent.isEmpty(), "members were not heard of");
@@ -76,11 +69,7 @@ final class Overdue {
             return;
         }
         for (LiveMember member : owing) {
-            LOG.log(
-                    Level.INFO,
-                    "group {0}: removed member {1}, which did not ask for its assignment",
-                    Printable.text(group.name()),
-                    Printable.text(member.id));
+            group.rules().timeouts().removed(group.name(), member.id, "did not ask for its assignment");
             group.remove(member);
         }
         group.rebalance("members did not ask for their assignment");

@@ -29,7 +29,8 @@ public record MetricsPage(
         Surveyor surveyor,
         LocalUsage usage,
         BrokerSecurity security,
-        LongSupplier elections) {
+        LongSupplier elections,
+        IncidentMetrics incidents) {
     /** The page without the topics and groups that the client is denied. A large page takes megabytes and CPU time. */
     public HttpAnswer answer(HttpRequest request, Denials denials) {
         Map<String, String> parameters = request.parameters();
@@ -39,6 +40,7 @@ public record MetricsPage(
         meters.writeTo(out, denials::hidesTopic);
         ProcessMetrics.writeTo(out);
         broker(out);
+        incidents.writeTo(out);
         if (survey.time() > 0) {
             cluster(survey, out);
             topics(survey, whole, out);
@@ -94,6 +96,10 @@ public record MetricsPage(
                 .add(alive);
         out.gauge("gokafka_cluster_brokers_down", "Brokers that it does not reach.")
                 .add(status.brokers().size() - alive);
+        out.gauge("gokafka_broker_reachable", "1 when this broker reaches the member.");
+        status.brokers()
+                .forEach(each -> out.add(
+                        each.info().alive() ? 1 : 0, "member", each.info().id().value()));
         out.gauge("gokafka_cluster_metadata_has_leader", "1 when it knows a leader of the metadata.")
                 .add(survey.hasMetadataLeader() ? 1 : 0);
         out.gauge("gokafka_cluster_partitions_without_leader", "Partitions that can be neither read nor written.")

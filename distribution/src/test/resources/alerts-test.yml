@@ -1,0 +1,54 @@
+# For `promtool test rules`. Each case lists all alerts that fire.
+rule_files: [../../image/monitoring/alerts.yml]
+tests:
+  - name: a rolling restart of three brokers, and a group whose records were deleted long ago
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_build_info{job="k",instance="a"}', values: 1x30}
+      - {series: 'kafka_brokers{job="k",instance="a"}', values: 3x30}
+      - {series: 'gokafka_cluster_brokers_down{job="k",instance="a"}', values: 0x30}
+      - {series: 'gokafka_brokers_lost_total{job="k",instance="a"}', values: 0x19 1 0 1x8}
+      - {series: 'process_start_time_seconds{job="k",instance="a"}', values: 1x20 2x9}
+      - {series: 'gokafka_frozen_seconds_total{job="k",instance="a"}', values: 0x24 2x5}
+      - {series: 'gokafka_group_member_timeouts_total{job="k",instance="a"}', values: 0x24 40x5}
+      - {series: 'gokafka_consumergroup_deleted_unread{job="k",instance="a"}', values: 990x30}
+      - {series: 'jvm_memory_used_bytes{job="k",instance="a",area="heap"}', values: 95x14 30 95x6 30 95x6}
+      - {series: 'jvm_memory_max_bytes{job="k",instance="a",area="heap"}', values: 100x30}
+      # Another program, which is not ours to judge.
+      - {series: 'process_start_time_seconds{job="other",instance="x"}', values: 1+1x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+  - name: a broker in trouble
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_build_info{job="k",instance="a"}', values: 1x30}
+      - {series: 'kafka_brokers{job="k",instance="a"}', values: 1x30}
+      - {series: 'gokafka_cluster_brokers_down{job="k",instance="a"}', values: 2x30}
+      - {series: 'gokafka_cluster_metadata_has_leader{job="k",instance="a"}', values: 0x30}
+      - {series: 'gokafka_cluster_partitions_without_leader{job="k",instance="a"}', values: 5x30}
+      - {series: 'gokafka_cluster_partitions_under_replicated{job="k",instance="a"}', values: 5x30}
+      - {series: 'gokafka_elections_won_total{job="k",instance="a"}', values: 0+1x40}
+      - {series: 'gokafka_brokers_lost_total{job="k",instance="a"}', values: 0+1x30}
+      - {series: 'process_start_time_seconds{job="k",instance="a"}', values: 1x9 2x9 3x4 4x5}
+      - {series: 'gokafka_frozen_seconds_total{job="k",instance="a"}', values: 0x26 40x3}
+      - {series: 'gokafka_group_member_timeouts_total{job="k",instance="a"}', values: 0+1x30}
+      - {series: 'gokafka_consumergroup_deleted_unread{job="k",instance="a"}', values: 0+10x30}
+      - {series: 'jvm_memory_used_bytes{job="k",instance="a",area="heap"}', values: 95x30}
+      - {series: 'jvm_memory_max_bytes{job="k",instance="a",area="heap"}', values: 100x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 32m
+        exp_samples:
+          - {labels: '{alertname="GokafkaBrokerDown"}', value: 1}
+          - {labels: '{alertname="GokafkaBrokerFroze"}', value: 1}
+          - {labels: '{alertname="GokafkaBrokerKeepsRestarting"}', value: 1}
+          - {labels: '{alertname="GokafkaBrokersComeAndGo"}', value: 1}
+          - {labels: '{alertname="GokafkaHeapNearlyFull"}', value: 1}
+          - {labels: '{alertname="GokafkaLeadersKeepChanging"}', value: 1}
+          - {labels: '{alertname="GokafkaMembersKeepTimingOut"}', value: 1}
+          - {labels: '{alertname="GokafkaMetadataWithoutLeader"}', value: 1}
+          - {labels: '{alertname="GokafkaPartitionsWithoutLeader"}', value: 1}
+          - {labels: '{alertname="GokafkaRecordsDeletedUnread"}', value: 1}
+          - {labels: '{alertname="GokafkaReplicasMissing"}', value: 1}

@@ -1,0 +1,46 @@
+package io.gokafka.broker.feature.management.incident;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.Metadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The partitions that are in one bad state: their number, a few names, and the brokers whose replicas are missing. For one thread. */
+final class AffectedPartitions {
+    private static final int EXAMPLES = 3;
+
+    private final List<String> examples = new ArrayList<>();
+    private final List<String> internalExamples = new ArrayList<>();
+    private final BrokerCounts missing = new BrokerCounts();
+    private int count;
+
+    void add(String topic, Metadata.Partition partition) {
+        count++;
+        List<String> names = TopicNames.isInternal(topic) ? internalExamples : examples;
+        if (names.size() < EXAMPLES) {
+            names.add(topic + "-" + partition.partition());
+        }
+        for (BrokerId replica : partition.replicas()) {
+            if (!partition.available().contains(replica)) {
+                missing.add(replica);
+            }
+        }
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** Such as {@code orders-0, orders-1, orders-2 and others; replicas are missing on node3 (40)}. The users' topics come first. */
+    @Override
+    public String toString() {
+        return Stream.concat(examples.stream(), internalExamples.stream())
+                        .limit(EXAMPLES)
+                        .collect(Collectors.joining(", "))
+                + (count > EXAMPLES ? " and others" : "")
+                + (missing.total() > 0 ? "; replicas are missing on " + missing : "");
+    }
+}

@@ -1,0 +1,83 @@
+package io.gokafka.broker.feature.management.incident;
+
+import java.time.Duration;
+
+/**
+ * Decides when a bad state gets a line in the log: when the state has lasted, when its size has changed much, and when it is over. A state that
+ * comes and goes within seconds is one episode. All times are of {@link System#nanoTime}. For one thread.
+ */
+final class Episode {
+    /** Longer than an election, so that an ordinary failover is no episode. */
+    static final Duration LASTING = Duration.ofSeconds(3);
+
+    private static final Duration AFTER_GROWTH = Duration.ofSeconds(5);
+    private static final Duration AFTER_CHANGE = Duration.ofMinutes(1);
+
+    /** What is to be logged. */
+    enum News {
+        NONE,
+        /** The state has begun, or has another size. */
+        STATE,
+        END
+    }
+
+    private boolean isBad;
+    private long began;
+    private long ended;
+    private int peak;
+
+    /** 0 until the episode has had a line. */
+    private int loggedSize;
+
+    private long loggedAt;
+
+    /** @param size how many things are in the bad state now; 0 when all is well */
+    News observe(int size, long now) {
+        return size > 0 ? bad(size, now) : well(now);
+    }
+
+    private News bad(int size, long now) {
+        if (!isBad && loggedSize == 0) {
+            began = now;
+            peak = 0;
+        }
+        isBad = true;
+        peak = Math.max(peak, size);
+        if (!isDue(size, now)) {
+            return News.NONE;
+        }
+        loggedSize = size;
+        loggedAt = now;
+        return News.STATE;
+    }
+
+    private boolean isDue(int size, long now) {
+        if (loggedSize == 0) {
+            return now - began >= LASTING.toNanos();
+        }
+        Duration pause = size > loggedSize + loggedSize / 2 ? AFTER_GROWTH : AFTER_CHANGE;
+        return size != loggedSize && now - loggedAt >= pause.toNanos();
+    }
+
+    private News well(long now) {
+        if (isBad) {
+            isBad = false;
+            ended = now;
+        }
+        if (loggedSize == 0 || now - ended < LASTING.toNanos()) {
+            return News.NONE;
+        }
+        loggedSize = 0;
+        return News.END;
+    }
+
+    /** How long the episode has lasted; for {@link News#END}. */
+    Duration length() {
+        return Duration.ofNanos(ended - began);
+    }
+
+    /** The largest size in the episode. */
+    int peak() {
+        return peak;
+    }
+}

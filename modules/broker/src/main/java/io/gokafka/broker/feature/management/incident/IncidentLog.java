@@ -1,0 +1,115 @@
+package io.gokafka.broker.feature.management.incident;
+
+import io.gokafka.api.BrokerId;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+
+/**
+ * Turns observations of the cluster into lines of the log. The number of lines does not depend on the number of partitions. Reads no clock, and
+ * does no IO besides the given log.
+ *
+ * <p>Threading: one thread observes; {@link #brokersLost} is for any thread.
+ */
+final class IncidentLog {
+    private final BiConsumer<Level, String> log;
+    private final BrokerChanges brokers;
+    private final LeaderChanges leaders = new LeaderChanges();
+    private final Episode withoutMetadata = new Episode();
+    private final Episode offline = new Episode();
+    private final Episode underReplicated = new Episode();
+    private Optional<BrokerId> metadataLeader = Optional.empty();
+    private boolean awaitsMetadata;
+    private final AtomicLong brokersLost = new AtomicLong();
+
+    IncidentLog(BiConsumer<Level, String> log) {
+        this.log = log;
+        this.brokers = new BrokerChanges(log);
+    }
+
+    /** @param now of {@link System#nanoTime}. Observe every second or so, also when nothing has changed: some lines wait for their time. */
+    void observe(Observation cluster, long now) {
+        brokersLost.addAndGet(brokers.observe(cluster, now));
+        metadata(cluster, now);
+        leaders.observe(cluster.partitions(), now).ifPresent(line -> log.accept(Level.INFO, line));
+        offline(cluster.partitions(), now);
+        underReplicated(cluster.partitions(), now);
+    }
+
+    /** How often a member has become unreachable. */
+    long brokersLost() {
+        return brokersLost.get();
+    }
+
+    private void metadata(Observation cluster, long now) {
+        Optional<BrokerId> leader = cluster.metadataLeader();
+        switch (withoutMetadata.observe(leader.isEmpty() ? 1 : 0, now)) {
+            case NONE -> {}
+            case STATE -> {
+                awaitsMetadata = true;
+                log.accept(Level.WARNING, withoutMetadataLeader(cluster));
+            }
+            case END -> {
+                awaitsMetadata = false;
+                metadataLeader = leader;
+                log.accept(
+                        Level.INFO,
+                        "the metadata has a leader again after " + Words.time(withoutMetadata.length()) + ": broker "
+                                + leader.orElseThrow());
+            }
+        }
+        if (leader.isPresent() && !awaitsMetadata) {
+            if (metadataLeader.isPresent() && !metadataLeader.equals(leader)) {
+                log.accept(
+                        Level.INFO,
+                        "the metadata's leader has changed from " + metadataLeader.get() + " to " + leader.get());
+            }
+            metadataLeader = leader;
+        }
+    }
+
+    private static String withoutMetadataLeader(Observation cluster) {
+        List<BrokerId> voters = cluster.metadataVoters();
+        List<BrokerId> missing =
+                voters.stream().filter(id -> !cluster.reachable().contains(id)).toList();
+        int reached = voters.size() - missing.size();
+        String state = "the metadata has no leader, so nothing can be created or changed; this broker reaches "
+                + reached + " of its " + Words.count(voters.size(), "voter");
+        return reached > voters.size() / 2
+                ? state + ", which is a majority. Look at the disks and logs of " + Words.names(voters)
+                : state + ", which is no majority. Start or reconnect " + Words.names(missing);
+    }
+
+    private void offline(PartitionCensus.Result partitions, long now) {
+        switch (offline.observe(partitions.offline().count(), now)) {
+            case NONE -> {}
+            case STATE ->
+                log.accept(Level.WARNING, state(partitions.offline(), partitions, "offline (without a leader)"));
+            case END -> log.accept(Level.INFO, "no partition is offline any more" + summary(offline));
+        }
+    }
+
+    private void underReplicated(PartitionCensus.Result partitions, long now) {
+        int count = partitions.underReplicated().count();
+        if (count == 0 && partitions.offline().count() > 0) {
+            return; // an offline partition does not count as under-replicated, but has not healed
+        }
+        switch (underReplicated.observe(count, now)) {
+            case NONE -> {}
+            case STATE ->
+                log.accept(Level.WARNING, state(partitions.underReplicated(), partitions, "under-replicated"));
+            case END -> log.accept(Level.INFO, "no partition is under-replicated any more" + summary(underReplicated));
+        }
+    }
+
+    private static String state(AffectedPartitions affected, PartitionCensus.Result all, String what) {
+        return affected.count() + " of " + Words.count(all.total(), "partition")
+                + (affected.count() == 1 ? " is " : " are ") + what + ": " + affected;
+    }
+
+    private static String summary(Episode episode) {
+        return ", after " + Words.time(episode.length()) + " with up to " + Words.count(episode.peak(), "partition");
+    }
+}

@@ -1,0 +1,44 @@
+package io.gokafka.broker.feature.management.incident;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Adds up changes of partitions' leaders. A line is due when the changes have paused, or after a minute. While changes go on, the lines get
+ * further apart, up to a minute. All times are of {@link System#nanoTime}. For one thread.
+ */
+final class LeaderChanges {
+    private static final long SETTLED = Duration.ofSeconds(2).toNanos();
+    private static final long SHORTEST_GAP = Duration.ofSeconds(5).toNanos();
+    private static final long LONGEST_GAP = Duration.ofMinutes(1).toNanos();
+
+    private BrokerCounts formerLeaders = new BrokerCounts();
+    private BrokerCounts newLeaders = new BrokerCounts();
+    private long firstChange;
+    private long lastChange;
+    private long loggedAt;
+
+    /** The least time from the last line to the next; 0 before the first line. */
+    private long gap;
+
+    /** Takes the changes of one count; returns a line if one is due. */
+    Optional<String> observe(PartitionCensus.Result partitions, long now) {
+        if (partitions.newLeaders().total() > 0) {
+            firstChange = newLeaders.total() == 0 ? now : firstChange;
+            lastChange = now;
+            formerLeaders.addAll(partitions.formerLeaders());
+            newLeaders.addAll(partitions.newLeaders());
+        }
+        boolean isComplete = now - lastChange >= SETTLED || now - firstChange >= LONGEST_GAP;
+        if (newLeaders.total() == 0 || !isComplete || (gap > 0 && now - loggedAt < gap)) {
+            return Optional.empty();
+        }
+        gap = gap == 0 || firstChange - loggedAt >= LONGEST_GAP ? SHORTEST_GAP : Math.min(2 * gap, LONGEST_GAP);
+        loggedAt = now;
+        String line = Words.count(newLeaders.total(), "change") + " of partition leaders: from " + formerLeaders
+                + " to " + newLeaders;
+        formerLeaders = new BrokerCounts();
+        newLeaders = new BrokerCounts();
+        return Optional.of(line);
+    }
+}

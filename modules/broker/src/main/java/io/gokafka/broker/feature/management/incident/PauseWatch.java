@@ -1,0 +1,79 @@
+package io.gokafka.broker.feature.management.incident;
+
+import io.gokafka.broker.thread.Worker;
+import java.lang.System.Logger.Level;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Notices that this broker did not run: a timer fires much too late. The timer has a virtual thread, as Raft has, so the watch also notices
+ * when all carrier threads were held.
+ *
+ * <p>Threading: one worker measures; the rest is safe for use by several threads.
+ */
+public final class PauseWatch {
+    private static final System.Logger LOG = System.getLogger(PauseWatch.class.getName());
+    static final Duration TICK = Duration.ofMillis(500);
+
+    /** Half of the time after which other brokers take a silent broker for dead, by default. */
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+
+    private final LongSupplier nanos;
+    private final LongSupplier collectionMillis;
+    private final Worker worker = Worker.of("pauses", TICK, this::tick);
+    private final AtomicLong pausedNanos = new AtomicLong();
+    private boolean hasTicked;
+    private long lastTick;
+    private long collectedBefore;
+
+    /** Watches this process. Starts no thread. */
+    public PauseWatch() {
+        this(System::nanoTime, () -> collectionMillis());
+    }
+
+    /** @param collectionMillis the time of all garbage collections so far */
+    PauseWatch(LongSupplier nanos, LongSupplier collectionMillis) {
+        this.nanos = nanos;
+        this.collectionMillis = collectionMillis;
+    }
+
+    /** The worker that measures. The caller begins and closes the worker. */
+    public Worker job() {
+        return worker;
+    }
+
+    /** The sum of all pauses of a second or more. Each pause is measured up to half a second too short. */
+    public Duration paused() {
+        return Duration.ofNanos(pausedNanos.get());
+    }
+
+    void tick() {
+        long collected = collectionMillis.getAsLong();
+        long now = nanos.getAsLong();
+        Duration pause = Duration.ofNanos(now - lastTick).minus(TICK);
+        if (hasTicked && pause.compareTo(SHORTEST) >= 0) {
+            pausedNanos.addAndGet(pause.toNanos());
+            LOG.log(Level.WARNING, line(pause, Duration.ofMillis(collected - collectedBefore)));
+        }
+        hasTicked = true;
+        lastTick = now;
+        collectedBefore = collected;
+    }
+
+    private static String line(Duration pause, Duration collections) {
+        return "this broker was frozen for " + Words.time(pause)
+                + (collections.multipliedBy(2).compareTo(pause) >= 0
+                        ? ", mostly by garbage collection; give it a larger heap (GOKAFKA_HEAP)"
+                        : ": the process or its machine was suspended, was swapping, or got no CPU time");
+    }
+
+    /** The time of all garbage collections of this JVM. The simulation replaces this method. */
+    public static long collectionMillis() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
+    }
+}

@@ -1,0 +1,36 @@
+package io.gokafka.broker.feature.management.incident;
+
+import io.gokafka.api.BrokerId;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/** Numbers, times and names as the log's lines have them. */
+final class Words {
+    private static final int MOST_SECONDS = 120;
+    private static final int MOST_MINUTES = 120;
+
+    private Words() {}
+
+    /** {@code 1 partition}, or {@code 2 partitions}. */
+    static String count(int count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    static String time(Duration time) {
+        long seconds = time.plusMillis(500).toSeconds();
+        if (seconds < MOST_SECONDS) {
+            return seconds + " s";
+        }
+        return time.toMinutes() < MOST_MINUTES ? seconds / 60 + " min" : time.toHours() + " h";
+    }
+
+    static String names(Collection<BrokerId> brokers) {
+        return brokers.stream().map(BrokerId::value).collect(Collectors.joining(", "));
+    }
+
+    /** {@code broker a is}, or {@code brokers a, b are}. */
+    static String brokersAre(Collection<BrokerId> brokers) {
+        return brokers.size() == 1 ? "broker " + names(brokers) + " is" : "brokers " + names(brokers) + " are";
+    }
+}

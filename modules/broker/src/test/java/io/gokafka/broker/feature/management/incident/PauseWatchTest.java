@@ -1,0 +1,35 @@
+package io.gokafka.broker.feature.management.incident;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gokafka.broker.fake.Logged;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+final class PauseWatchTest {
+    private long nanos = Duration.ofHours(5).toNanos();
+    private long collectionMillis;
+    private final PauseWatch watch = new PauseWatch(() -> nanos, () -> collectionMillis);
+
+    @Test
+    void pausesOfASecondOrMoreAreLoggedWithTheirCauseAndAddedUp() {
+        try (Logged logged = Logged.of(PauseWatch.class)) {
+            watch.tick();
+            tickLateBy(Duration.ofMillis(999));
+            assertEquals(Duration.ZERO, watch.paused());
+
+            tickLateBy(Duration.ofSeconds(40));
+            collectionMillis += 6_000;
+            tickLateBy(Duration.ofSeconds(7));
+
+            assertEquals(Duration.ofSeconds(47), watch.paused());
+            assertEquals(1, logged.count("frozen for 40 s: the process or its machine was suspended"));
+            assertEquals(1, logged.count("frozen for 7 s, mostly by garbage collection"));
+        }
+    }
+
+    private void tickLateBy(Duration pause) {
+        nanos += PauseWatch.TICK.plus(pause).toNanos();
+        watch.tick();
+    }
+}
