@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -126,7 +128,7 @@ class KafkaToolsIT {
         }
     }
 
-    /** Its check takes back the throttles of brokers and topics, though there were none. */
+    /** Its check takes back the throttles of brokers and topics. */
     @Test
     void kafkaReassignPartitionsMovesAPartitionAndSaysWhenItIsDone(@TempDir Path directory) throws Exception {
         String topic = kafka.topic(1);
@@ -140,12 +142,28 @@ class KafkaToolsIT {
         Files.writeString(plan, """
                 {"version":1,"partitions":[{"topic":"%s","partition":0,"replicas":[%s]}]}
                 """.formatted(topic, replicas));
-        run(REASSIGN, "--reassignment-json-file", plan.toString(), "--execute");
+        run(REASSIGN, "--reassignment-json-file", plan.toString(), "--execute", "--throttle", "50000000");
+        assertEquals(List.of("50000000", "DYNAMIC_BROKER_CONFIG"), throttle());
         Await.until(
                 "the move is complete",
                 TestCluster.PATIENCE,
                 () -> run(REASSIGN, "--reassignment-json-file", plan.toString(), "--verify")
                         .contains("is complete"));
+        Await.until(
+                "the throttle is removed",
+                TestCluster.PATIENCE,
+                () -> throttle().equals(List.of("33554432", "DEFAULT_CONFIG")));
+    }
+
+    /** The value and the source of one broker's rate for sending. */
+    private List<String> throttle() {
+        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        try (var admin = kafka.admin()) {
+            ConfigEntry rate = Kafka.get(admin.describeConfigs(List.of(broker)).all())
+                    .get(broker)
+                    .get("leader.replication.throttled.rate");
+            return List.of(rate.value(), rate.source().name());
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.AlterTopicConfig.Operation;
@@ -13,6 +14,7 @@ import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeConfig.Source;
 import io.gokafka.api.request.DescribeProducers;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListReassignments;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -173,6 +176,42 @@ class TopicAdminCommandsTest {
         assertEquals(0, result.code(), result.err());
         assertTrue(result.out().contains("node1"), result.out());
         assertEquals("warning: moves are not shown, because the cluster's metadata has no leader\n", result.err());
+    }
+
+    @Test
+    void throttlesAreChangedAndShown() {
+        OptionalLong none = OptionalLong.empty();
+        cluster.answering(AlterThrottle.class, _ -> new AlterThrottle.Result())
+                .answering(
+                        DescribeThrottles.class,
+                        _ -> new DescribeThrottles.Result(
+                                32 << 20,
+                                List.of(new DescribeThrottles.Throttle(
+                                        Optional.of(NODE1), OptionalLong.of(1_000_000), none))));
+
+        assertEquals("""
+                BROKER     SEND        RECEIVE  SOURCE
+                (default)  32MiB/s     32MiB/s  move-rate
+                node1      1000000B/s  32MiB/s  broker
+                """, run("brokers", "throttle"));
+        run("brokers", "throttle", "--rate", "100MiB/s");
+        run("brokers", "throttle", "node1", "--send", "default");
+        run("brokers", "throttle", "node1", "--receive", "unlimited");
+        assertEquals(
+                List.of(
+                        new AlterThrottle(
+                                Optional.empty(), OptionalLong.of(100 << 20), OptionalLong.of(100 << 20), false),
+                        new AlterThrottle(Optional.of(NODE1), OptionalLong.of(AlterThrottle.REMOVE), none, false),
+                        new AlterThrottle(Optional.of(NODE1), none, OptionalLong.of(Long.MAX_VALUE), false)),
+                cluster.asked(AlterThrottle.class));
+        refused(
+                2,
+                "gokafka: --rate: a rate is 1 byte a second or more, not 0; 'unlimited' and 'default' are allowed too\n",
+                "brokers",
+                "throttle",
+                "--rate",
+                "0");
+        refused(1, "gokafka: there is no broker 'node9'; see 'gokafka brokers list'\n", "brokers", "throttle", "node9");
     }
 
     @Test

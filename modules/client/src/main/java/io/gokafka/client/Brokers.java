@@ -3,9 +3,11 @@ package io.gokafka.client;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.AlterLogLevels;
+import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RemoveBroker;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Administration of brokers. Every method blocks, at most for the operation timeout; it fails with
@@ -102,6 +105,22 @@ public final class Brokers {
                 failure -> failure.code() == ErrorCode.INVALID_REQUEST
                         ? Optional.of(new RemoveBroker.Result())
                         : Optional.empty());
+    }
+
+    /** How fast brokers may copy partitions to new replicas. */
+    public DescribeThrottles.Result throttles() {
+        return caller.ask(new DescribeThrottles());
+    }
+
+    /**
+     * Changes how fast brokers copy partitions to new replicas; see {@link AlterThrottle}.
+     *
+     * @param broker empty for the cluster's rates, which apply to the brokers without their own
+     * @param send in bytes a second, or {@link AlterThrottle#REMOVE}; empty leaves the rate as it is
+     * @param receive the same for what a broker receives
+     */
+    public void throttle(Optional<BrokerId> broker, OptionalLong send, OptionalLong receive) {
+        caller.ask(new AlterThrottle(broker, send, receive, false));
     }
 
     /** The whole cluster at a glance: brokers, rates, moves with their progress, and what needs attention. */

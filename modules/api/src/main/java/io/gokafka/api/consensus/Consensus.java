@@ -2,6 +2,7 @@ package io.gokafka.api.consensus;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.LogId;
 import io.gokafka.api.storage.ReplicaStore;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +45,26 @@ public interface Consensus extends AutoCloseable {
      * @throws ConsensusException when the group is open already or the plugin is closed
      */
     ReplicaGroup open(GroupSpec spec, ReplicaStore store, ReplicaListener listener);
+
+    /**
+     * Limits how fast logs are copied to new replicas, from now on, also for copies in progress. There is no limit before the first call. The
+     * caller gives all brokers the same limits, and sets none while a broker of the cluster is of a version without this method. Does not
+     * block.
+     *
+     * <p>A new replica is a learner, or a voter that began with an empty store and does not count yet. A copy may exceed a limit by one
+     * message. A copy may also exceed a limit as far as it must to gain on the group's new entries, so that every copy ends. Never limited are:
+     *
+     * <ul>
+     *   <li>a voter that counts, however far behind it is;
+     *   <li>a replica without which the group cannot commit;
+     *   <li>the group {@link LogId#CLUSTER}.
+     * </ul>
+     *
+     * @return whether this consensus obeys limits; by default it does not
+     */
+    default boolean throttle(Throttles throttles) {
+        return false;
+    }
 
     /** Leaves the cluster in an orderly way and releases the address. */
     @Override

@@ -21,6 +21,14 @@ public final class LimitKeys {
             256 << 20,
             "The largest request that is read into memory. Must be at least 16 KiB above max-record-bytes.");
 
+    public static final ConfigKey<Long> MOVE_RATE = ConfigKey.bytes(
+            "move-rate",
+            "32MiB",
+            1 << 10,
+            1L << 40,
+            "Bytes per second that the broker sends to new replicas, and as many that its own new replicas receive."
+                    + " A throttle that is set by 'gokafka brokers throttle' or by Kafka's tools overrides this.");
+
     public static final ConfigKey<Duration> SHUTDOWN_TIMEOUT = ConfigKey.duration(
             "shutdown-timeout",
             "10s",
@@ -35,6 +43,6 @@ public final class LimitKeys {
 
     /** All keys of this class, in the order of the reference. */
     public static List<ConfigKey<?>> all() {
-        return List.of(MAX_RECORD_BYTES, MAX_REQUEST_BYTES, SHUTDOWN_TIMEOUT);
+        return List.of(MAX_RECORD_BYTES, MAX_REQUEST_BYTES, MOVE_RATE, SHUTDOWN_TIMEOUT);
     }
 }

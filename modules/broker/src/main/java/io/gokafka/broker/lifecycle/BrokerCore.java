@@ -10,6 +10,7 @@ import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.IntegrityKeys;
+import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.disk.DiskSpace;
@@ -30,6 +31,7 @@ import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.Controller;
 import io.gokafka.broker.metadata.MoveWatch;
+import io.gokafka.broker.metadata.ThrottleUpdates;
 import io.gokafka.broker.offline.Folders;
 import io.gokafka.broker.partition.Background;
 import io.gokafka.broker.partition.HostedPartition;
@@ -136,6 +138,8 @@ final class BrokerCore implements AutoCloseable {
         parts.add(
                 "member contacts",
                 new MemberContacts(cluster, metadata, answers, peers.transport(), connections, config.joinAddresses()));
+        ThrottleUpdates.start(
+                config.id(), metadata, consensus, plugins.settings().get(LimitKeys.MOVE_RATE));
 
         KernelServices kernel = KernelServices.of(version, cluster, peers, space, security, router);
         parts.add("leader reports", kernel.reports());

@@ -2,6 +2,7 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.UUID;
  * @param groupConfigs what is set for consumer groups, by their names; none is empty
  * @param security users, rules and quotas
  * @param racks of the brokers that have one
+ * @param throttles the rates that are set for copies to new replicas
  */
 public record ClusterImage(
         List<ClusterRecord.BrokerRegistered> brokers,
@@ -35,7 +37,8 @@ public record ClusterImage(
         Optional<ClusterSecret> secret,
         Map<String, Map<String, String>> groupConfigs,
         SecurityImage security,
-        Map<BrokerId, String> racks) {
+        Map<BrokerId, String> racks,
+        List<DescribeThrottles.Throttle> throttles) {
 
     /** Before anything is known. */
     public static final ClusterImage EMPTY = new ClusterImage(List.of(), Map.of(), Map.of(), Map.of(), 0);
@@ -58,7 +61,8 @@ public record ClusterImage(
                 Optional.empty(),
                 Map.of(),
                 SecurityImage.EMPTY,
-                Map.of());
+                Map.of(),
+                List.of());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.CreatePartitions;
@@ -302,6 +303,11 @@ public final class ClusterMetadata implements AutoCloseable {
     /** Changes quotas. */
     public CompletableFuture<AlterQuotas.Result> alterQuotas(AlterQuotas request) {
         return decide(state -> SecurityDecisions.alter(state, request));
+    }
+
+    /** See {@link ThrottleDecisions#alter}. */
+    public CompletableFuture<AlterThrottle.Result> alterThrottle(AlterThrottle request) {
+        return decide(state -> ThrottleDecisions.alter(state, request));
     }
 
     /** See {@link ReassignmentDecisions#reassign}. */

@@ -2,6 +2,7 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
@@ -95,6 +96,9 @@ public sealed interface ClusterRecord {
             configs = Map.copyOf(configs);
         }
     }
+
+    /** A broker, or the cluster, has these rates for copies to new replicas from now on. */
+    record ThrottleSet(DescribeThrottles.Throttle throttle) implements ClusterRecord {}
 
     /** A topic is deleted. */
     record TopicDeleted(UUID id) implements ClusterRecord {}

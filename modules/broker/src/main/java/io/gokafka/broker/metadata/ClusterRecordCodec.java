@@ -146,6 +146,7 @@ final class ClusterRecordCodec {
                 out.writeUTF(r.rack().orElse(""));
                 yield RecordKind.RACK_SET;
             }
+            case ClusterRecord.ThrottleSet r -> ThrottleRecords.write(r, out);
             case ClusterRecord.AclsChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.UserChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.QuotasChanged r -> SecurityCodec.write(r, out);
@@ -172,6 +173,7 @@ final class ClusterRecordCodec {
             case GROUP_CONFIGURED -> new GroupConfigured(in.readUTF(), readConfigs(in));
             case RACK_SET ->
                 new ClusterRecord.RackSet(readId(in), Optional.of(in.readUTF()).filter(rack -> !rack.isEmpty()));
+            case THROTTLE_SET -> ThrottleRecords.read(in);
             case ACLS_CHANGED -> SecurityCodec.readAcls(in);
             case USER_CHANGED -> SecurityCodec.readUser(in, false);
             case USER_CHANGED_V2 -> SecurityCodec.readUser(in, true);

@@ -2,6 +2,7 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.record.Record;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.broker.codec.StoredInput;
 import io.gokafka.broker.metadata.ClusterImage.Leader;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -59,6 +60,7 @@ public final class ClusterState implements ReplicatedState {
     private final SecurityState security = new SecurityState();
     private final Map<BrokerId, String> racks = new HashMap<>();
     private List<UUID> fenced = List.of();
+    private List<DescribeThrottles.Throttle> throttles = List.of();
     private FeatureLevel level = FeatureLevel.BASE;
     private @Nullable ClusterSecret secret;
     private long nextProducerId;
@@ -99,7 +101,8 @@ public final class ClusterState implements ReplicatedState {
                     Optional.ofNullable(secret),
                     groupConfigs.view(),
                     security.view(),
-                    Map.copyOf(racks));
+                    Map.copyOf(racks),
+                    throttles);
             published = image;
         }
         return image;
@@ -123,6 +126,7 @@ public final class ClusterState implements ReplicatedState {
             case BrokerRemoved r -> {
                 brokers.remove(r.id());
                 racks.remove(r.id());
+                throttles = ThrottleRecords.without(throttles, Optional.of(r.id()));
             }
             case ClusterRecord.RackSet r ->
                 r.rack().ifPresentOrElse(rack -> racks.put(r.broker(), rack), () -> racks.remove(r.broker()));
@@ -140,6 +144,7 @@ public final class ClusterState implements ReplicatedState {
             case LevelRaised r -> level = r.level();
             case SecretSet r -> secret = r.secret();
             case GroupConfigured r -> groupConfigs.apply(r);
+            case ClusterRecord.ThrottleSet r -> throttles = ThrottleRecords.apply(throttles, r.throttle());
             case AclsChanged r -> security.apply(r);
             case UserChanged r -> security.apply(r);
             case QuotasChanged r -> security.apply(r);
@@ -187,6 +192,7 @@ public final class ClusterState implements ReplicatedState {
             records.add(new SecretSet(secret));
         }
         records.addAll(groupConfigs.records());
+        throttles.forEach(throttle -> records.add(new ClusterRecord.ThrottleSet(throttle)));
         records.addAll(security.records());
         racks.forEach((broker, rack) -> records.add(new ClusterRecord.RackSet(broker, Optional.of(rack))));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -210,6 +216,7 @@ public final class ClusterState implements ReplicatedState {
         names.clear();
         leaders.clear();
         groupConfigs.clear();
+        throttles = List.of();
         security.clear();
         racks.clear();
         level = FeatureLevel.BASE;

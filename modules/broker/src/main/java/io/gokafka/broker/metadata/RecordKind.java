@@ -27,6 +27,7 @@ enum RecordKind {
     QUOTAS_CHANGED(16, 1, FeatureLevel.SECURITY),
     RACK_SET(17, 1, FeatureLevel.RACKS),
     DIRECTORY_FENCED(18, 1, FeatureLevel.OPERATIONS),
+    THROTTLE_SET(25, 1, FeatureLevel.OPERATIONS),
     USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
     QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
 

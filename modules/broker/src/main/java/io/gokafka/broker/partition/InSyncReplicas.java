@@ -57,6 +57,7 @@ final class InSyncReplicas {
         Set<BrokerId> up = reachable.get();
         long there = status.get().voters().stream().filter(up::contains).count();
         if (there < needed) {
+            replica.waits().ofRefused(); // so the missing replica's replacement is not throttled
             throw new RequestException(
                     ErrorCode.NOT_ENOUGH_REPLICAS,
                     "only " + there + " of " + status.get().voters().size() + " replicas are there: the topic's"

@@ -24,6 +24,11 @@ final class ProducerWaits {
         forCommits = true;
     }
 
+    /** A batch with {@code acks=all} was refused, because fewer replicas are up than {@code min.insync.replicas}. */
+    void ofRefused() {
+        forMore = true;
+    }
+
     /** A batch with {@code acks=1} or {@code acks=0} has come. */
     void ofLeaderAtMost(long nowMillis) {
         forCommits = nowMillis < forCommitsUntil;

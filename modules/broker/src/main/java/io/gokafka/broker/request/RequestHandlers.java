@@ -11,6 +11,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
+import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
@@ -47,6 +48,9 @@ public final class RequestHandlers {
         router.add(DescribeConfig.class, new ConfigDescription(kernel.self(), kernel.metadata(), settings));
         router.add(InitProducer.class, kernel.producerIds());
         new ClusterHandlers(kernel, removal).addTo(router);
+        new ThrottleHandlers(
+                        kernel.metadata(), kernel.leader(), settings.settings().get(LimitKeys.MOVE_RATE))
+                .addTo(router);
         new SecurityHandlers(kernel.metadata(), kernel.leader(), kernel.security()).addTo(router);
         router.tellFeatures(() -> FeatureVersions.at(kernel.directory().level()));
     }

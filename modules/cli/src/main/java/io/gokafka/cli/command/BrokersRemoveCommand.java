@@ -5,6 +5,7 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.OperationTimeoutException;
 import java.time.Duration;
 
 /** Takes a broker out of the cluster, or gives that up. */
@@ -34,13 +35,27 @@ final class BrokersRemoveCommand implements Command {
 
     private void remove(Invocation invocation, BrokerId id) {
         try (GokafkaClient client = connection.connect(invocation, PATIENCE);
-                MoveProgress _ = new MoveProgress(client, invocation.terminal(), _ -> true)) {
-            client.brokers().remove(id);
+                MoveProgress progress = new MoveProgress(client, invocation.terminal(), _ -> true)) {
+            removeWhileMoving(client, id, progress);
         }
         output.showLine(
                 invocation.out(),
                 "removed broker " + id,
                 json -> json.object().field("removed", id.value()).endObject());
+    }
+
+    /** Throttled moves can take hours. Without {@code --timeout}, the command gives up only when they stand still. */
+    private void removeWhileMoving(GokafkaClient client, BrokerId id, MoveProgress progress) {
+        while (true) {
+            try {
+                client.brokers().remove(id);
+                return;
+            } catch (OperationTimeoutException e) {
+                if (connection.timeout().isPresent() || !progress.takeAdvance()) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private void keep(Invocation invocation, BrokerId id) {

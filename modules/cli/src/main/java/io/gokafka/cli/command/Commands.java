@@ -42,6 +42,8 @@ public final class Commands {
             new CommandSpec("brokers describe", "ID", "show a broker's version, plugins, replicas and disk use"),
             new CommandSpec("brokers logs", "ID", "show the size of each log on a broker"),
             new CommandSpec("brokers log-level", "ID [LEVEL]", "show or change how much a running broker logs"),
+            new CommandSpec(
+                    "brokers throttle", "[ID]", "show or change how fast partitions are copied to new replicas"),
             new CommandSpec("brokers remove", "ID", "decommission a broker, or cancel that"),
             new CommandSpec(
                     "secure init", "", "make a CA, certificates, an admin user, and configurations that use them"),
@@ -105,6 +107,7 @@ public final class Commands {
             case "brokers describe" -> new BrokersDescribeCommand();
             case "brokers logs" -> new BrokersLogsCommand();
             case "brokers log-level" -> new BrokersLogLevelCommand();
+            case "brokers throttle" -> new BrokersThrottleCommand();
             case "brokers remove" -> new BrokersRemoveCommand();
             case "secure init" -> new SecureInitCommand();
             case "secure renew" -> new SecureRenewCommand();

@@ -26,6 +26,8 @@ final class MoveProgress implements AutoCloseable {
     private final Map<TopicPartition, Long> totals = new HashMap<>();
 
     private boolean closed;
+    private boolean hasAdvanced;
+    private long leastLeft = Long.MAX_VALUE;
 
     MoveProgress(GokafkaClient client, Terminal terminal, Predicate<TopicPartition> counts) {
         this.client = client;
@@ -50,15 +52,22 @@ final class MoveProgress implements AutoCloseable {
         if (!closed && !moves.isEmpty()) {
             moves.forEach(move -> totals.put(move.partition(), move.total()));
             long total = totals.values().stream().mapToLong(Long::longValue).sum();
-            progress.update(
-                    "moving " + Amounts.plural(moves.size(), "partition"),
-                    total
-                            - moves.stream()
-                                    .mapToLong(move -> move.total() - move.copied())
-                                    .sum(),
-                    total);
+            long left = moves.stream()
+                    .mapToLong(move -> move.total() - move.copied())
+                    .sum();
+            hasAdvanced |= left < leastLeft && leastLeft != Long.MAX_VALUE;
+            leastLeft = Math.min(leastLeft, left);
+            progress.update("moving " + Amounts.plural(moves.size(), "partition"), total - left, total);
         }
         return !closed;
+    }
+
+    /** Whether the bytes that are left to copy have become fewer since this was last asked. */
+    synchronized boolean takeAdvance() {
+        boolean advanced = hasAdvanced;
+        hasAdvanced = false;
+        leastLeft = Long.MAX_VALUE;
+        return advanced;
     }
 
     @Override

@@ -9,8 +9,10 @@ import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.consensus.ReplicaListener;
+import io.gokafka.api.consensus.Throttles;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.consensus.jgroups.stack.MainChannel;
+import io.gokafka.raft.replica.BrokerThrottle;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.RaftReplica;
 import io.gokafka.raft.replica.ReplicaOptions;
@@ -44,6 +46,7 @@ final class JGroupsConsensus implements Consensus {
     private final ThreadFactory threads = Thread.ofVirtual().name("consensus").factory();
     private final Executor executor = task -> threads.newThread(task).start();
     private final CatchUpBudget catchUp = new CatchUpBudget(CatchUpBudget.BYTES);
+    private final BrokerThrottle throttle;
     private final Map<LogId, RaftReplica> groups = new ConcurrentHashMap<>();
     private volatile boolean closed;
     private long rounds;
@@ -52,6 +55,7 @@ final class JGroupsConsensus implements Consensus {
         this.context = context;
         this.settings = settings;
         this.channel = channel;
+        this.throttle = new BrokerThrottle(context.self(), new SharedTimers());
         timer = new ScheduledThreadPoolExecutor(
                 1, Thread.ofPlatform().daemon().name("consensus-timer").factory());
         timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy()); // after close
@@ -93,7 +97,8 @@ final class JGroupsConsensus implements Consensus {
                 Runnable::run,
                 executor,
                 catchUp,
-                channel.electionRate());
+                channel.electionRate(),
+                throttle);
         GroupLink link;
         synchronized (groups) {
             if (closed || groups.containsKey(spec.id())) {
@@ -107,6 +112,12 @@ final class JGroupsConsensus implements Consensus {
         }
         var _ = channel.joined().thenRun(() -> link.connect(channel));
         return link.replica();
+    }
+
+    @Override
+    public boolean throttle(Throttles throttles) {
+        throttle.set(throttles);
+        return true;
     }
 
     private void housekeep() {

@@ -91,6 +91,12 @@ public final class MessageCodec {
                 start(out, 11, m.term());
                 out.writeBoolean(m.leaves());
             }
+            case RaftMessage.Throttled m -> {
+                start(out, 12, m.term());
+                out.writeInt(m.bytes());
+                out.writeBoolean(m.forced());
+            }
+            case RaftMessage.ThrottleDebt m -> start(out, 13, m.term(), m.bytes());
         }
     }
 
@@ -109,6 +115,8 @@ public final class MessageCodec {
             case 9 -> new RaftMessage.LeaderQuery(term);
             case 10 -> new RaftMessage.LeaderHint(term, readBroker(in));
             case 11 -> new RaftMessage.Resign(term, in.readBoolean());
+            case 12 -> new RaftMessage.Throttled(term, in.readInt(), in.readBoolean());
+            case 13 -> new RaftMessage.ThrottleDebt(term, in.readLong());
             default -> throw new IOException("consensus message type " + type + " is unknown");
         };
     }

@@ -132,4 +132,21 @@ public sealed interface RaftMessage {
      * @param leaves whether it takes no part at all any more
      */
     record Resign(long term, boolean leaves) implements RaftMessage {}
+
+    /**
+     * A leader is about to send throttled entries. The receiver counts them against its broker's limit, and answers with {@link ThrottleDebt}.
+     *
+     * @param term the leader's term
+     * @param bytes the size of the entries
+     * @param forced whether the entries did not wait for the throttle, because the copy has to gain on the producers
+     */
+    record Throttled(long term, int bytes, boolean forced) implements RaftMessage {}
+
+    /**
+     * How far the sender's broker is above its limit for receiving, by the entries of all leaders.
+     *
+     * @param term of the message that is answered
+     * @param bytes the leader waits as long as the limit needs for these bytes; negative when the limit has room
+     */
+    record ThrottleDebt(long term, long bytes) implements RaftMessage {}
 }

@@ -39,7 +39,7 @@ final class LeaderState {
         this.logState = context.logState();
         this.proposals = context.proposals();
         this.term = term;
-        this.replicator = new Replicator(context, roles, term);
+        this.replicator = new Replicator(context, roles, term, others);
         this.confirmation = new LeaderConfirmation(context, replicator, others.values());
         this.spares = new SpareFollowers(context, replicator, others.values());
         RecordBatch first = VotersValue.toBatch(voters, !voters.equals(logState.voters()), context.wallMillis());
@@ -235,8 +235,9 @@ final class LeaderState {
         }
         long everywhere = logState.commit();
         for (Progress progress : others.values()) {
-            everywhere =
-                    Math.min(everywhere, progress.mode() == Progress.Mode.STREAM ? progress.next() - 1 : everywhere);
+            if (progress.mode() == Progress.Mode.STREAM && !progress.hasThrottledBacklog()) {
+                everywhere = Math.min(everywhere, progress.next() - 1);
+            }
         }
         replicator.forgetUpTo(context.options().catchUp().cachesTooMuch() ? logState.commit() : everywhere);
     }

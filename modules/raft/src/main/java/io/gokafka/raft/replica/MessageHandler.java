@@ -37,6 +37,8 @@ final class MessageHandler {
             case RaftMessage.LeaderHint m ->
                 m.leader().ifPresent(group.elections().search()::askLeader);
             case RaftMessage.Resign m -> resigned(from, m);
+            case RaftMessage.Throttled m -> throttled(from, m);
+            case RaftMessage.ThrottleDebt m -> context.options().throttle().told(from, m.bytes());
         }
     }
 
@@ -99,6 +101,12 @@ final class MessageHandler {
         if (news) {
             context.options().listener().onSnapshot(snapshot);
         }
+    }
+
+    /** The term does not matter: the bytes arrive in any case. */
+    private void throttled(BrokerId from, RaftMessage.Throttled notice) {
+        long debt = context.options().throttle().received(notice.bytes(), notice.forced());
+        context.transport().send(from, new RaftMessage.ThrottleDebt(notice.term(), debt));
     }
 
     private void asked(BrokerId from, RaftMessage.LeaderQuery query) {

@@ -128,6 +128,9 @@ final class PlannedChanges {
     /** With an entry of this term: one whose log ends before a replica was made to lead alone elects nobody ({@link GroupContext#isLeftBehind}). */
     private boolean isReady(LeaderState leading, BrokerId replica) {
         Progress progress = leading.progressOf(replica);
+        if (progress != null && progress.throttledCopy() != null) {
+            return false; // a few entries can be many bytes, which commits would have to wait for
+        }
         return replica.equals(context.self())
                 || (progress != null
                         && progress.voting()

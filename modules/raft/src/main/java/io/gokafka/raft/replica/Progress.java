@@ -33,6 +33,7 @@ final class Progress {
     private final Deque<Borrowed> borrowed = new ArrayDeque<>();
     private final long joinedSeq;
     private CatchUpBudget.@Nullable Share borrowing;
+    private @Nullable ThrottledCopy copy;
     private Mode mode = Mode.PROBE;
     private long next;
     private volatile long match;
@@ -128,6 +129,27 @@ final class Progress {
         borrowing = share;
     }
 
+    /** The copy that feeds the replica at a limited rate; null when the replica has caught up, or has no limit. */
+    @Nullable ThrottledCopy throttledCopy() {
+        return copy;
+    }
+
+    /** Whether the replica is far behind and throttled: the leader then neither sends it entries from memory, nor keeps any there for it. */
+    boolean hasThrottledBacklog() {
+        return copy != null && !copy.hasReachedEnd();
+    }
+
+    void throttle(ThrottledCopy begun) {
+        copy = begun;
+    }
+
+    void endThrottle() {
+        if (copy != null) {
+            copy.end();
+            copy = null;
+        }
+    }
+
     /** A message was sent that takes room until it or a later one is answered: when the logs are compared anew, it is still under way. */
     void sentBorrowing(long seq, CatchUpBudget.Share share) {
         borrowed.addLast(new Borrowed(seq, share));
@@ -141,6 +163,7 @@ final class Progress {
 
     /** It is fed no more. */
     void end() {
+        endThrottle();
         giveBackUpTo(Long.MAX_VALUE);
         if (borrowing != null) {
             borrowing.giveBack();

@@ -23,6 +23,7 @@ import java.util.concurrent.Executor;
  * @param reads runs reads for replicas that are behind
  * @param catchUp how much of what they read may be under way; shared by all groups of a broker
  * @param electionRate shared by all groups of a broker
+ * @param throttle limits the copies to new replicas; shared by all groups of a broker
  */
 public record ReplicaOptions(
         BrokerId self,
@@ -36,4 +37,35 @@ public record ReplicaOptions(
         Executor syncs,
         Executor reads,
         CatchUpBudget catchUp,
-        ElectionRate electionRate) {}
+        ElectionRate electionRate,
+        BrokerThrottle throttle) {
+    /** For a replica whose copies have no limit. */
+    public ReplicaOptions(
+            BrokerId self,
+            GroupSpec spec,
+            ReplicaStore store,
+            ReplicaListener listener,
+            Durability durability,
+            RaftSettings settings,
+            Timers timers,
+            Executor executor,
+            Executor syncs,
+            Executor reads,
+            CatchUpBudget catchUp,
+            ElectionRate electionRate) {
+        this(
+                self,
+                spec,
+                store,
+                listener,
+                durability,
+                settings,
+                timers,
+                executor,
+                syncs,
+                reads,
+                catchUp,
+                electionRate,
+                new BrokerThrottle(self, timers));
+    }
+}

@@ -8,6 +8,7 @@ import io.gokafka.raft.message.EntryChunk;
 import io.gokafka.raft.message.RaftMessage;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -25,14 +26,17 @@ final class Replicator {
     private final long term;
     private final TailCache tail;
     private final SnapshotSender snapshots;
+    private final ThrottledFollowers throttled;
     private long seq;
 
-    Replicator(GroupContext context, RoleChanges roles, long term) {
+    /** @param followers a live view */
+    Replicator(GroupContext context, RoleChanges roles, long term, Map<BrokerId, Progress> followers) {
         this.context = context;
         this.roles = roles;
         this.term = term;
         this.tail = new TailCache(context.settings().window(), context.options().catchUp());
         this.snapshots = new SnapshotSender(context, this, term);
+        this.throttled = new ThrottledFollowers(context, followers);
     }
 
     long nextSeq() {
@@ -121,6 +125,10 @@ final class Replicator {
     private void stream(Progress to, long commit) {
         while (to.hasRoom(context.settings().window())
                 && to.next() <= context.logState().lastIndex()) {
+            if (to.hasThrottledBacklog()) {
+                read(to);
+                return;
+            }
             Optional<EntryChunk> chunk = tail.joinedFrom(
                     to.next(),
                     Math.min(
@@ -130,7 +138,11 @@ final class Replicator {
                 read(to);
                 return;
             }
+            to.endThrottle(); // the replica has caught up
             send(to, chunk.get(), commit);
+        }
+        if (to.throttledCopy() != null && to.next() > context.logState().lastIndex()) {
+            to.endThrottle();
         }
         if (context.options().spec().promptCommits() || !to.voting()) {
             tellCommit(to, commit);
@@ -156,15 +168,40 @@ final class Replicator {
             probe(to, commitToShow(to));
             return;
         }
+        int mostBytes = allowance(to);
+        if (mostBytes == 0) {
+            return;
+        }
         to.reading(true);
         to.borrows(context.options()
                 .catchUp()
                 .ask(
                         to.replica(),
-                        context.settings().maxMessage(),
+                        mostBytes,
                         share -> whileLeading(
-                                () -> readChunk(first, prevTerm),
+                                () -> readChunk(first, prevTerm, mostBytes),
                                 (leading, chunk) -> wasRead(leading, to, first, chunk, share))));
+    }
+
+    /** How many bytes may be read for a replica now; 0 while the replica waits for the throttle. */
+    private int allowance(Progress to) {
+        if (!throttled.includes(to)) {
+            to.endThrottle();
+            return context.settings().maxMessage();
+        }
+        ThrottledCopy copy = to.throttledCopy();
+        if (copy == null) {
+            copy = new ThrottledCopy(context, to.replica(), term, tail.bytesAdded());
+            to.throttle(copy);
+        }
+        return copy.allowance(tail.bytesAdded());
+    }
+
+    private void countAgainstThrottle(Progress to, int bytes, long lastIndex) {
+        ThrottledCopy copy = to.throttledCopy();
+        if (copy != null) {
+            copy.sending(bytes, lastIndex);
+        }
     }
 
     /**
@@ -185,9 +222,11 @@ final class Replicator {
         to.reading(false);
         if (chunk.isPresent() && to.mode() == Progress.Mode.STREAM && to.next() == first && leading.feeds(to)) {
             share.resize(chunk.get().length());
+            countAgainstThrottle(to, chunk.get().length(), chunk.get().last());
             send(to, chunk.get(), commitToShow(to));
             to.sentBorrowing(seq, share);
         } else {
+            countAgainstThrottle(to, 0, 0);
             share.giveBack();
         }
         if (chunk.isEmpty()) {
@@ -197,10 +236,9 @@ final class Replicator {
     }
 
     /** What is damaged stops this replica, and is not sent. */
-    private Optional<EntryChunk> readChunk(long first, long prevTerm) {
+    private Optional<EntryChunk> readChunk(long first, long prevTerm, int mostBytes) {
         try {
-            EntryRun read = EntryVerifier.read(
-                    context.log(), first, Long.MAX_VALUE, context.settings().maxMessage());
+            EntryRun read = EntryVerifier.read(context.log(), first, Long.MAX_VALUE, mostBytes);
             return read.isEmpty() ? Optional.empty() : Optional.of(EntryChunk.read(first, prevTerm, read));
         } catch (OffsetOutOfRangeException e) {
             return Optional.empty(); // dropped meanwhile

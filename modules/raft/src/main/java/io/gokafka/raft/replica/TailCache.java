@@ -61,6 +61,11 @@ final class TailCache {
         return kept == null ? 0 : added - kept.position();
     }
 
+    /** The bytes of all chunks that were ever added. */
+    long bytesAdded() {
+        return added;
+    }
+
     /** Everybody has the entries up to an index. */
     void dropUpTo(long index) {
         while (!chunks.isEmpty() && chunks.getFirst().last() <= index) {

@@ -36,6 +36,8 @@ class MessageCodecTest {
             new RaftMessage.Elected(1),
             new RaftMessage.LeaderQuery(1),
             new RaftMessage.LeaderHint(1, Optional.empty()),
+            new RaftMessage.Throttled(3, 4_096, true),
+            new RaftMessage.ThrottleDebt(3, -17),
             new RaftMessage.Resign(1, true));
 
     @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * }</pre>
  */
 public abstract class ConsensusContract
-        implements ReplicationRules, LeadershipRules, RecoveryRules, VotersRules, ClusterRules {
+        implements ReplicationRules, LeadershipRules, RecoveryRules, VotersRules, ThrottleRules, ClusterRules {
     @TempDir
     Path root;
 

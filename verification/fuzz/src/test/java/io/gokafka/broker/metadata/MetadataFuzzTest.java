@@ -5,6 +5,7 @@ import static io.gokafka.fuzz.Bytes.hex;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.QuotaEntity;
@@ -18,6 +19,7 @@ import io.gokafka.fuzz.StateFuzz;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,8 @@ class MetadataFuzzTest {
                     new ClusterRecord.ReplicasMoved(ID, 1, List.of(A), 1, BOTH),
                     new ClusterRecord.LeaderChanged(ID, 0, A, 3),
                     new ClusterRecord.ProducerIdsTaken(1000),
+                    new ClusterRecord.ThrottleSet(new DescribeThrottles.Throttle(
+                            Optional.of(new BrokerId("node1")), OptionalLong.of(1_000), OptionalLong.empty())),
                     new ClusterRecord.GroupConfigured("group", Map.of("consumer.session.timeout.ms", "50000")),
                     new ClusterRecord.DirectoryFenced(ID),
                     new ClusterRecord.RackSet(A, Optional.of("east")),

@@ -34,6 +34,8 @@ class RaftMessageFuzzTest {
                         new RaftMessage.Elected(1),
                         new RaftMessage.LeaderQuery(1),
                         new RaftMessage.LeaderHint(1, Optional.of(A)),
+                        new RaftMessage.Throttled(3, 4_096, true),
+                        new RaftMessage.ThrottleDebt(3, -17),
                         new RaftMessage.Resign(1, true)))
                 .refuses(hex("02"))
                 .inputs(10_000)

@@ -104,7 +104,10 @@ final class Faults {
             }
             case CLOCK_JUMP -> machine.setClock(chance.between(-CLOCK_JUMP_MILLIS, CLOCK_JUMP_MILLIS));
             case LONG_OUTAGE -> longOutage(machine);
-            case MOVE -> operator.moveAnyPartition();
+            case MOVE -> {
+                operator.setAnyThrottle();
+                operator.moveAnyPartition();
+            }
             case JOIN -> changeMembers(this::join);
             case REMOVE -> changeMembers(() -> remove(machine));
             case LOSE_LOGS -> changeMembers(() -> loseLogs(machine));

@@ -2,6 +2,7 @@ package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -27,6 +29,8 @@ final class Operator {
     private static final Duration ONE_TRY = Duration.ofSeconds(20);
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int REPLICATION_FACTOR = 3;
+    private static final List<OptionalLong> RATES =
+            List.of(OptionalLong.of(20_000), OptionalLong.of(100_000), OptionalLong.of(AlterThrottle.REMOVE));
 
     private final Cluster cluster;
     private final NativeCalls calls;
@@ -77,6 +81,20 @@ final class Operator {
             }
         } catch (RequestException e) {
             Story.tell(() -> "no move: " + e.getMessage());
+        }
+    }
+
+    /** Asks once for a throttle of a broker or of the cluster: so low that copies have to wait, or none. */
+    void setAnyThrottle() throws InterruptedException {
+        Optional<BrokerId> broker = Optional.of(
+                        cluster.any(cluster.machines(Machine.Duty.MEMBER)).id())
+                .filter(_ -> cluster.chance().below(2) == 0);
+        AlterThrottle request = new AlterThrottle(broker, cluster.any(RATES), cluster.any(RATES), false);
+        Story.tell(request::toString);
+        try {
+            var _ = ask(request);
+        } catch (RequestException e) {
+            Story.tell(() -> "no throttle: " + e.getMessage());
         }
     }
 

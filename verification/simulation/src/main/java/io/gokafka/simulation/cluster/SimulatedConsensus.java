@@ -10,9 +10,11 @@ import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.consensus.ReplicaListener;
+import io.gokafka.api.consensus.Throttles;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.raft.RaftSettings;
 import io.gokafka.raft.message.RaftMessage;
+import io.gokafka.raft.replica.BrokerThrottle;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.GroupTransport;
@@ -43,6 +45,7 @@ final class SimulatedConsensus implements Consensus, Timers {
     private final RaftSettings settings;
     private final Map<LogId, Group> groups = new LinkedHashMap<>();
     private final CatchUpBudget catchUp = new CatchUpBudget(CatchUpBudget.BYTES);
+    private final BrokerThrottle throttle;
     private final ElectionRate electionRate = new ElectionRate(System.nanoTime());
     private Set<BrokerId> peers;
     private Map<BrokerId, SimulatedConsensus> view;
@@ -53,6 +56,7 @@ final class SimulatedConsensus implements Consensus, Timers {
         this.broker = broker;
         this.context = context;
         this.settings = settings;
+        throttle = new BrokerThrottle(context.self(), this);
         peers = context.peers().keySet();
         view = Map.of(context.self(), this);
     }
@@ -84,10 +88,17 @@ final class SimulatedConsensus implements Consensus, Timers {
                 Runnable::run,
                 threads,
                 catchUp,
-                electionRate));
+                electionRate,
+                throttle));
         groups.put(spec.id(), group);
         group.views.changed(Map.copyOf(view));
         return group.replica;
+    }
+
+    @Override
+    public boolean throttle(Throttles throttles) {
+        throttle.set(throttles);
+        return true;
     }
 
     private void housekeep() {

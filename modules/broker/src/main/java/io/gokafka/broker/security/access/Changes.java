@@ -6,6 +6,7 @@ import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.CheckAccess;
@@ -28,6 +29,7 @@ import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.DescribeUsers;
@@ -66,6 +68,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -105,6 +108,10 @@ public final class Changes {
                         .map(each -> trial(r.validateOnly()) + setting(each.getKey(), Optional.of(each.getValue())));
             case AlterQuotas r ->
                 Stream.of(trial(r.validateOnly()) + r.entity() + ": set " + r.set() + ", remove " + r.remove());
+            case AlterThrottle r ->
+                Stream.of(trial(r.validateOnly()) + "throttle of "
+                        + r.broker().map(id -> "broker " + id).orElse("the cluster") + ": send " + rate(r.send())
+                        + ", receive " + rate(r.receive()));
             case AlterUser r -> Stream.of(user(r));
             case AlterAcls r ->
                 Stream.concat(
@@ -154,6 +161,7 @@ public final class Changes {
                     DescribeQuotas _,
                     DescribeReplicas _,
                     DescribeStatus _,
+                    DescribeThrottles _,
                     DescribeTransaction _,
                     DescribeUsage _,
                     DescribeUsers _,
@@ -196,6 +204,13 @@ public final class Changes {
     private static String setting(String name, Optional<String> value) {
         return cut(name, LONGEST_TEXT)
                 + value.map(text -> "=" + cut(text, LONGEST_TEXT)).orElse("");
+    }
+
+    private static String rate(OptionalLong rate) {
+        if (rate.isEmpty()) {
+            return "unchanged";
+        }
+        return rate.getAsLong() == AlterThrottle.REMOVE ? "removed" : rate.getAsLong() + " bytes/s";
     }
 
     private static String user(AlterUser request) {

@@ -16,6 +16,7 @@ import static io.gokafka.api.security.Right.transaction;
 import io.gokafka.api.LogId;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.CheckAccess;
@@ -32,6 +33,7 @@ import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeReplicas;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.EndOfTerm;
@@ -84,11 +86,13 @@ record RequestRules(TopicRules topics, FeatureRules features) {
                     DescribeAcls _,
                     DescribeUsers _,
                     CheckAccess _ -> who.needs(cluster(DESCRIBE)).ask(request);
-            case DescribeQuotas _ -> who.needs(cluster(DESCRIBE_CONFIGS)).ask(request);
+            case DescribeQuotas _, DescribeThrottles _ ->
+                who.needs(cluster(DESCRIBE_CONFIGS)).ask(request);
             case ElectLeader r -> who.change(cluster(ALTER), r);
             case ReassignPartition r -> who.change(cluster(ALTER), r);
             case RemoveBroker r -> who.change(cluster(ALTER), r);
             case AlterQuotas r -> who.change(cluster(ALTER_CONFIGS), r);
+            case AlterThrottle r -> who.change(cluster(ALTER_CONFIGS), r);
             case AlterAcls r -> alter(r, who);
             case AlterUser r -> who.changeSecurity(r);
             case JoinCluster r -> who.mustBeBroker().change(cluster(CLUSTER_ACTION), r);

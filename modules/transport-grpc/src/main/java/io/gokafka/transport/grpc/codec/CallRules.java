@@ -2,6 +2,7 @@ package io.gokafka.transport.grpc.codec;
 
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ContactBroker;
@@ -29,6 +30,7 @@ final class CallRules {
     private static final Set<Class<?>> REPEATABLE = Set.of(
             AlterLogLevels.class,
             AlterQuotas.class,
+            AlterThrottle.class,
             CheckAccess.class,
             CommitOffsets.class,
             ContactBroker.class,

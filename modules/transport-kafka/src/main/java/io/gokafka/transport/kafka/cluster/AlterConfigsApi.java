@@ -5,16 +5,18 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.KafkaBrokers;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.AlterConfigsResponseData.AlterConfigsResourceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Replaces all settings of topics and groups; older clients know nothing else. */
+/** Replaces all settings of topics, groups and brokers; older clients know nothing else. */
 final class AlterConfigsApi implements Api<AlterConfigsRequestData> {
     private final Requests requests;
 
@@ -38,11 +40,14 @@ final class AlterConfigsApi implements Api<AlterConfigsRequestData> {
     }
 
     @Override
-    public CompletableFuture<AlterConfigsResponseData> answer(AlterConfigsRequestData request, Call call) {
+    public CompletableFuture<AlterConfigsResponseData> answer(AlterConfigsRequestData request, Call call)
+            throws InterruptedException {
+        Supplier<KafkaBrokers> brokers =
+                ConfigTarget.brokersOf(request.resources().stream().map(AlterConfigsApi::target), requests, call);
         Set<ConfigTarget> duplicates =
                 Answers.duplicates(request.resources().stream().map(AlterConfigsApi::target));
         List<CompletableFuture<AlterConfigsResourceResponse>> responses = request.resources().stream()
-                .map(resource -> alter(resource, duplicates, request.validateOnly(), call))
+                .map(resource -> alter(resource, brokers, duplicates, request.validateOnly(), call))
                 .toList();
         return Answers.all(responses).thenApply(done -> new AlterConfigsResponseData().setResponses(done));
     }
@@ -52,14 +57,18 @@ final class AlterConfigsApi implements Api<AlterConfigsRequestData> {
     }
 
     private CompletableFuture<AlterConfigsResourceResponse> alter(
-            AlterConfigsResource resource, Set<ConfigTarget> duplicates, boolean validateOnly, Call call) {
+            AlterConfigsResource resource,
+            Supplier<KafkaBrokers> brokers,
+            Set<ConfigTarget> duplicates,
+            boolean validateOnly,
+            Call call) {
         CompletableFuture<Void> altered = Answers.attempt(() -> {
             ConfigTarget target = target(resource);
             target.check(duplicates);
             List<AlterTopicConfig.Change> changes = resource.configs().stream()
                     .map(config -> ConfigTarget.change(config.name(), AlterTopicConfig.Operation.SET, config.value()))
                     .toList();
-            return target.alter(requests, changes, true, validateOnly, call);
+            return target.alter(requests, brokers, changes, true, validateOnly, call);
         });
         return Answers.map(
                 altered,

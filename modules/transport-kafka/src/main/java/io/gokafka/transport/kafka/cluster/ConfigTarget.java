@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.ErrorCode;
@@ -7,11 +8,14 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,32 +30,33 @@ record ConfigTarget(byte type, String name) {
      * Refuses what has no settings that can be changed.
      *
      * @param duplicates what the request names more than once
-     * @throws RequestException when it is one of the duplicates, or neither a topic nor a group
+     * @throws RequestException when it is one of the duplicates, or of a type without settings
      */
     void check(Set<ConfigTarget> duplicates) {
         if (duplicates.contains(this)) {
             throw new RequestException(ErrorCode.INVALID_REQUEST, "'" + name + "' is named twice in the request");
         }
         switch (type) {
-            case ConfigValues.TOPIC, ConfigValues.BROKER_LOGGER -> {}
+            case ConfigValues.TOPIC, ConfigValues.BROKER, ConfigValues.BROKER_LOGGER -> {}
             case ConfigValues.GROUP -> group(name);
-            case ConfigValues.BROKER ->
-                throw new RequestException(
-                        ErrorCode.INVALID_REQUEST,
-                        "settings of brokers cannot be changed by clients: they stand in the broker's configuration file,"
-                                + " and a restart reads it");
             default -> throw ConfigValues.unsupported(type);
         }
     }
 
-    /** Changes settings of a topic or a group that was checked. */
+    /** Changes settings of a target that was checked. */
     CompletableFuture<Void> alter(
             Requests requests,
+            Supplier<KafkaBrokers> brokers,
             List<AlterTopicConfig.Change> changes,
             boolean replace,
             boolean validateOnly,
             Call call) {
         checkNames(changes);
+        if (type == ConfigValues.BROKER) {
+            return requests.submit(
+                            BrokerThrottles.change(broker(brokers), changes, replace, validateOnly), call.context())
+                    .thenRun(() -> {});
+        }
         if (type == ConfigValues.BROKER_LOGGER) {
             return requests.submit(BrokerLoggers.change(changes, validateOnly), call.context())
                     .thenRun(() -> {});
@@ -60,6 +65,30 @@ record ConfigTarget(byte type, String name) {
                 ? requests.submit(new AlterGroupConfig(name, changes, replace, validateOnly), call.context())
                 : TuningSettings.alter(requests, new AlterTopicConfig(name, changes, replace, validateOnly), call);
         return altered.thenRun(() -> {});
+    }
+
+    /** The brokers, if one of the targets names a broker by its number; waits for them then. */
+    static Supplier<KafkaBrokers> brokersOf(Stream<ConfigTarget> targets, Requests requests, Call call)
+            throws InterruptedException {
+        return targets.anyMatch(target -> target.type == ConfigValues.BROKER && !target.name.isEmpty())
+                ? KafkaBrokers.asking(requests, call)
+                : KafkaBrokers.unasked();
+    }
+
+    /** The broker that a target of that type names; empty for the default of the cluster. */
+    Optional<BrokerId> broker(Supplier<KafkaBrokers> brokers) {
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(brokers.get()
+                    .id(Integer.parseInt(name))
+                    .orElseThrow(() -> new RequestException(
+                            ErrorCode.INVALID_REQUEST, "there is no broker " + name + " in the cluster")));
+        } catch (NumberFormatException e) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST, "a broker is named by its number, not '" + name + "'");
+        }
     }
 
     /** The name of a group, which must not be empty. */

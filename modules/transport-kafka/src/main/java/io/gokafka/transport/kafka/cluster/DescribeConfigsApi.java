@@ -2,8 +2,7 @@ package io.gokafka.transport.kafka.cluster;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeConfig;
-import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
 import io.gokafka.transport.kafka.api.Answers;
@@ -12,6 +11,7 @@ import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -66,24 +66,52 @@ final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
             Supplier<KafkaBrokers> brokers,
             DescribeConfigsRequestData wanted,
             Call call) {
-        if ((isBroker(resource) && resource.resourceName().isEmpty())
-                || resource.resourceType() == ConfigValues.CLIENT_METRICS) {
+        if (resource.resourceType() == ConfigValues.CLIENT_METRICS) {
             Errors error = call.check(Operation.DESCRIBE_CONFIGS, key()).isEmpty()
                     ? Errors.NONE
                     : Errors.CLUSTER_AUTHORIZATION_FAILED;
             return CompletableFuture.completedFuture(result(resource).setErrorCode(error.code())); // none can be set
         }
-        CompletableFuture<List<DescribeConfigsResourceResult>> configs =
-                resource.resourceType() == ConfigValues.BROKER_LOGGER
-                        ? BrokerLoggers.describe(requests, call)
-                        : Answers.attempt(() -> requests.submit(read(resource, brokers), call.context()))
-                                .thenApply(settings -> configs(resource, settings.entries(), wanted));
+        CompletableFuture<List<DescribeConfigsResourceResult>> configs = switch (resource.resourceType()) {
+            case ConfigValues.BROKER_LOGGER -> BrokerLoggers.describe(requests, call);
+            case ConfigValues.BROKER ->
+                resource.resourceName().isEmpty()
+                        ? throttles(resource, brokers, wanted, call)
+                        : settings(resource, brokers, wanted, call)
+                                .thenCombine(
+                                        throttles(resource, brokers, wanted, call),
+                                        (fixed, dynamic) -> Stream.concat(fixed.stream(), dynamic.stream())
+                                                .toList());
+            default -> settings(resource, brokers, wanted, call);
+        };
         return Answers.map(
                 configs,
                 result(resource)::setConfigs,
                 failure -> result(resource)
                         .setErrorCode(KafkaErrors.of(failure.code()).code())
                         .setErrorMessage(failure.message()));
+    }
+
+    private CompletableFuture<List<DescribeConfigsResourceResult>> settings(
+            DescribeConfigsResource resource,
+            Supplier<KafkaBrokers> brokers,
+            DescribeConfigsRequestData wanted,
+            Call call) {
+        return Answers.attempt(() -> requests.submit(read(resource, brokers), call.context()))
+                .thenApply(settings -> configs(resource, settings.entries(), wanted));
+    }
+
+    private CompletableFuture<List<DescribeConfigsResourceResult>> throttles(
+            DescribeConfigsResource resource,
+            Supplier<KafkaBrokers> brokers,
+            DescribeConfigsRequestData wanted,
+            Call call) {
+        return requests.submit(new DescribeThrottles(), call.context())
+                .thenApply(rates -> BrokerThrottles.describe(rates, broker(resource, brokers))
+                        .filter(config -> isWanted(resource, config.name()))
+                        .map(config -> config.setSynonyms(wanted.includeSynonyms() ? config.synonyms() : List.of())
+                                .setDocumentation(wanted.includeDocumentation() ? config.documentation() : null))
+                        .toList());
     }
 
     private static DescribeConfig read(DescribeConfigsResource resource, Supplier<KafkaBrokers> brokers) {
@@ -93,20 +121,14 @@ final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
                     case ConfigValues.GROUP ->
                         new DescribeConfig.Resource.Group(ConfigTarget.group(resource.resourceName()));
                     case ConfigValues.BROKER ->
-                        new DescribeConfig.Resource.Broker(broker(resource.resourceName(), brokers.get()));
+                        new DescribeConfig.Resource.Broker(
+                                broker(resource, brokers).orElseThrow());
                     default -> throw ConfigValues.unsupported(resource.resourceType());
                 });
     }
 
-    private static BrokerId broker(String number, KafkaBrokers brokers) {
-        try {
-            return brokers.id(Integer.parseInt(number))
-                    .orElseThrow(() -> new RequestException(
-                            ErrorCode.INVALID_REQUEST, "there is no broker " + number + " in the cluster"));
-        } catch (NumberFormatException e) {
-            throw new RequestException(
-                    ErrorCode.INVALID_REQUEST, "a broker is named by its number, not '" + number + "'");
-        }
+    private static Optional<BrokerId> broker(DescribeConfigsResource resource, Supplier<KafkaBrokers> brokers) {
+        return new ConfigTarget(resource.resourceType(), resource.resourceName()).broker(brokers);
     }
 
     private static Stream<DescribeConfig.Entry> all(DescribeConfigsResource resource, List<DescribeConfig.Entry> own) {
@@ -116,9 +138,9 @@ final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
                 : own.stream();
     }
 
-    private static boolean isWanted(DescribeConfigsResource resource, DescribeConfig.Entry entry) {
+    private static boolean isWanted(DescribeConfigsResource resource, String name) {
         List<String> keys = resource.configurationKeys();
-        return keys == null || keys.isEmpty() || keys.contains(entry.name());
+        return keys == null || keys.isEmpty() || keys.contains(name);
     }
 
     private static DescribeConfigsResult result(DescribeConfigsResource resource) {
@@ -130,7 +152,7 @@ final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
     private static List<DescribeConfigsResourceResult> configs(
             DescribeConfigsResource resource, List<DescribeConfig.Entry> own, DescribeConfigsRequestData wanted) {
         return all(resource, own)
-                .filter(entry -> isWanted(resource, entry))
+                .filter(entry -> isWanted(resource, entry.name()))
                 .map(entry -> new DescribeConfigsResourceResult()
                         .setName(entry.name())
                         .setValue(entry.value().orElse(null))

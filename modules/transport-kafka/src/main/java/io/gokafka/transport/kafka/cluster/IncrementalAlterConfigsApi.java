@@ -8,10 +8,12 @@ import io.gokafka.api.security.Operation;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.KafkaBrokers;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
@@ -20,15 +22,9 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.Alter
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Changes settings of topics and groups, one by one. */
+/** Changes settings of topics, groups and brokers, one by one. */
 final class IncrementalAlterConfigsApi implements Api<IncrementalAlterConfigsRequestData> {
     private static final byte DELETE = 1;
-
-    /** Set by {@code kafka-reassign-partitions --throttle}, which does nothing when they are refused. */
-    private static final Set<String> THROTTLES = Set.of(
-            "leader.replication.throttled.rate",
-            "follower.replication.throttled.rate",
-            "replica.alter.log.dirs.io.max.bytes.per.second");
 
     private final Requests requests;
 
@@ -53,11 +49,13 @@ final class IncrementalAlterConfigsApi implements Api<IncrementalAlterConfigsReq
 
     @Override
     public CompletableFuture<IncrementalAlterConfigsResponseData> answer(
-            IncrementalAlterConfigsRequestData request, Call call) {
+            IncrementalAlterConfigsRequestData request, Call call) throws InterruptedException {
+        Supplier<KafkaBrokers> brokers = ConfigTarget.brokersOf(
+                request.resources().stream().map(IncrementalAlterConfigsApi::target), requests, call);
         Set<ConfigTarget> duplicates =
                 Answers.duplicates(request.resources().stream().map(IncrementalAlterConfigsApi::target));
         List<CompletableFuture<AlterConfigsResourceResponse>> responses = request.resources().stream()
-                .map(resource -> alter(resource, duplicates, request.validateOnly(), call))
+                .map(resource -> alter(resource, brokers, duplicates, request.validateOnly(), call))
                 .toList();
         return Answers.all(responses).thenApply(done -> new IncrementalAlterConfigsResponseData().setResponses(done));
     }
@@ -67,7 +65,11 @@ final class IncrementalAlterConfigsApi implements Api<IncrementalAlterConfigsReq
     }
 
     private CompletableFuture<AlterConfigsResourceResponse> alter(
-            AlterConfigsResource resource, Set<ConfigTarget> duplicates, boolean validateOnly, Call call) {
+            AlterConfigsResource resource,
+            Supplier<KafkaBrokers> brokers,
+            Set<ConfigTarget> duplicates,
+            boolean validateOnly,
+            Call call) {
         if (hasNoEffect(resource)) {
             Errors error = call.check(Operation.ALTER_CONFIGS, key()).isEmpty()
                     ? Errors.NONE
@@ -80,7 +82,7 @@ final class IncrementalAlterConfigsApi implements Api<IncrementalAlterConfigsReq
             List<AlterTopicConfig.Change> changes = resource.configs().stream()
                     .map(IncrementalAlterConfigsApi::change)
                     .toList();
-            return target.alter(requests, changes, false, validateOnly, call);
+            return target.alter(requests, brokers, changes, false, validateOnly, call);
         });
         return Answers.map(
                 altered,
@@ -90,13 +92,11 @@ final class IncrementalAlterConfigsApi implements Api<IncrementalAlterConfigsReq
                         .setErrorMessage(failure.message()));
     }
 
-    /** Nothing was ever set there, so there is nothing to take back; and how fast replicas are moved is not limited. */
+    /** Nothing was ever set for the metrics of clients, so there is nothing to take back. */
     private static boolean hasNoEffect(AlterConfigsResource resource) {
-        return (resource.resourceType() == ConfigValues.BROKER
-                        || resource.resourceType() == ConfigValues.CLIENT_METRICS)
+        return resource.resourceType() == ConfigValues.CLIENT_METRICS
                 && !resource.configs().isEmpty()
-                && resource.configs().stream()
-                        .allMatch(config -> config.configOperation() == DELETE || THROTTLES.contains(config.name()));
+                && resource.configs().stream().allMatch(config -> config.configOperation() == DELETE);
     }
 
     private static AlterTopicConfig.Change change(AlterableConfig config) {

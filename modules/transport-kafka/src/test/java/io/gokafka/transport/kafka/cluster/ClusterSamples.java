@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.cluster;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
@@ -10,6 +11,7 @@ import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.ListConfiguredGroups;
@@ -120,6 +122,8 @@ final class ClusterSamples {
                 .with(DescribeConfig.class, _ -> new DescribeConfig.Result(List.of(entry)))
                 .with(AlterTopicConfig.class, _ -> new AlterTopicConfig.Result())
                 .with(AlterGroupConfig.class, _ -> new AlterGroupConfig.Result())
+                .with(AlterThrottle.class, _ -> new AlterThrottle.Result())
+                .with(DescribeThrottles.class, _ -> new DescribeThrottles.Result(32 << 20, List.of()))
                 .with(ListConfiguredGroups.class, _ -> new ListConfiguredGroups.Result(List.of("readers")))
                 .with(DescribeLogs.class, _ -> new DescribeLogs.Result("/data", 1L << 41, 1L << 40, List.of(log)))
                 .with(ListOffsets.class, asked -> new ListOffsets.Result(40 + asked.partition(), -1, 7))

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.AlterLogLevels;
+import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.transport.kafka.api.Asked;
@@ -15,6 +17,7 @@ import io.gokafka.transport.kafka.api.World;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
@@ -176,7 +179,7 @@ class ConfigApisTest {
                         Errors.INVALID_REQUEST,
                         Errors.INVALID_REQUEST,
                         Errors.INVALID_REQUEST),
-                alter(noValue, strange, twice, incremental(BROKER, "1"), incremental(UNKNOWN, "1")));
+                alter(noValue, strange, twice, incremental(BROKER, "77"), incremental(UNKNOWN, "1")));
         assertEquals(List.of(), broker.all(AlterTopicConfig.class));
     }
 
@@ -189,17 +192,64 @@ class ConfigApisTest {
         broker2.configs().add(change("leader.replication.throttled.rate", 1, null));
         broker2.configs().add(change("log.retention.ms", 0, "1000"));
         assertEquals(List.of(Errors.NONE, Errors.INVALID_REQUEST), alter(broker1, broker2));
+        assertEquals(
+                new AlterThrottle(
+                        Optional.of(World.ONE.id()),
+                        OptionalLong.of(AlterThrottle.REMOVE),
+                        OptionalLong.empty(),
+                        false),
+                broker.only(AlterThrottle.class));
         assertEquals(List.of(), broker.all(AlterTopicConfig.class));
     }
 
     /** {@code kafka-reassign-partitions --throttle} does not begin when it cannot set them. */
     @Test
-    void throttlesOfBrokersAreTakenAndHaveNoEffect() {
+    void throttlesOfBrokersAreSet() {
         IncrementalAlterConfigsRequestData.AlterConfigsResource one = incremental(BROKER, "1");
         one.configs().add(change("leader.replication.throttled.rate", 0, "1000"));
-        one.configs().add(change("follower.replication.throttled.rate", 0, "1000"));
+        one.configs().add(change("follower.replication.throttled.rate", 0, "2000"));
+        one.configs().add(change("replica.alter.log.dirs.io.max.bytes.per.second", 0, "3000"));
         assertEquals(List.of(Errors.NONE), alter(one));
-        assertEquals(List.of(), broker.all(AlterTopicConfig.class));
+        assertEquals(
+                new AlterThrottle(Optional.of(World.ONE.id()), OptionalLong.of(1000), OptionalLong.of(2000), false),
+                broker.only(AlterThrottle.class));
+    }
+
+    @Test
+    void aThrottleThatIsNoRateIsRefused() {
+        for (String value : List.of("-1", "fast", "10MiB")) {
+            IncrementalAlterConfigsRequestData.AlterConfigsResource all = incremental(BROKER, "");
+            all.configs().add(change("leader.replication.throttled.rate", 0, value));
+            assertEquals(List.of(Errors.INVALID_CONFIG), alter(all));
+        }
+        assertEquals(List.of(), broker.all(AlterThrottle.class));
+    }
+
+    /** {@code kafka-configs --describe} shows a setting only if its source is that of the entity. */
+    @Test
+    void throttlesAreToldWithTheirSources() {
+        broker.with(
+                DescribeThrottles.class,
+                _ -> new DescribeThrottles.Result(
+                        300,
+                        List.of(
+                                new DescribeThrottles.Throttle(
+                                        Optional.empty(), OptionalLong.of(200), OptionalLong.empty()),
+                                new DescribeThrottles.Throttle(
+                                        Optional.of(World.TWO.id()), OptionalLong.of(100), OptionalLong.empty()))));
+
+        assertEquals(List.of("leader 100 2, of 3 synonyms", "follower 300 5, of 1 synonyms"), throttles("2"));
+        assertEquals(List.of("leader 200 3, of 2 synonyms", "follower 300 5, of 1 synonyms"), throttles("1"));
+        assertEquals(List.of("leader 200 3, of 1 synonyms"), throttles(""));
+    }
+
+    private List<String> throttles(String number) {
+        String suffix = ".replication.throttled.rate";
+        return describe(resource(BROKER, number), true).configs().stream()
+                .filter(each -> each.name().endsWith(suffix))
+                .map(each -> each.name().replace(suffix, " ") + each.value() + " " + each.configSource() + ", of "
+                        + each.synonyms().size() + " synonyms")
+                .toList();
     }
 
     /** As a cluster does that has brokers of an earlier version. */

@@ -6,6 +6,7 @@ import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.consensus.ReplicaListener;
+import io.gokafka.api.consensus.Throttles;
 import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
@@ -49,6 +50,11 @@ record MeteredConsensus(Consensus consensus, Histogram syncs) implements Consens
     @Override
     public void onReachableChange(Consumer<Set<BrokerId>> listener) {
         consensus.onReachableChange(listener);
+    }
+
+    @Override
+    public boolean throttle(Throttles throttles) {
+        return consensus.throttle(throttles);
     }
 
     @Override

@@ -1,0 +1,41 @@
+package io.gokafka.api.consensus;
+
+import io.gokafka.api.BrokerId;
+import java.util.Map;
+
+/**
+ * How fast brokers copy logs to new replicas; see {@link Consensus#throttle}. Immutable.
+ *
+ * @param usual the rates of the brokers that {@code brokers} does not name
+ * @param brokers the brokers with rates of their own
+ */
+public record Throttles(Rates usual, Map<BrokerId, Rates> brokers) {
+    /** The rate that limits nothing. */
+    public static final long UNLIMITED = Long.MAX_VALUE;
+
+    /** No broker has a limit. */
+    public static final Throttles NONE = new Throttles(new Rates(UNLIMITED, UNLIMITED), Map.of());
+
+    public Throttles {
+        brokers = Map.copyOf(brokers);
+    }
+
+    /**
+     * The limits of one broker, in bytes a second, from 1 to {@link #UNLIMITED}.
+     *
+     * @param send for all copies that the broker sends as a leader
+     * @param receive for all copies that the broker receives, from all leaders together
+     */
+    public record Rates(long send, long receive) {
+        public Rates {
+            if (send < 1 || receive < 1) {
+                throw new IllegalArgumentException("a rate is 1 byte a second or more, not " + Math.min(send, receive));
+            }
+        }
+    }
+
+    /** The limits of a broker. */
+    public Rates of(BrokerId broker) {
+        return brokers.getOrDefault(broker, usual);
+    }
+}

@@ -1,0 +1,41 @@
+package io.gokafka.broker.request;
+
+import io.gokafka.api.request.AlterThrottle;
+import io.gokafka.api.request.DescribeThrottles;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.metadata.ThrottleDecisions;
+import io.gokafka.broker.peer.MetadataLeader;
+import java.time.Duration;
+
+/**
+ * Changes and tells the limits for copies to new replicas.
+ *
+ * @param configured this broker's {@code move-rate}, in bytes a second
+ */
+record ThrottleHandlers(ClusterMetadata metadata, MetadataLeader leader, long configured) {
+    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
+
+    void addTo(RequestRouter router) {
+        router.addBlocking(AlterThrottle.class, this::alter);
+        router.addBlocking(DescribeThrottles.class, (_, _) -> ThrottleDecisions.describe(metadata.image(), configured));
+    }
+
+    /** Whoever asks this broker next sees the change. */
+    private AlterThrottle.Result alter(AlterThrottle request, RequestContext context) throws InterruptedException {
+        try {
+            var _ = leader.apply(request, () -> metadata.alterThrottle(request), context);
+        } catch (RequestException e) {
+            // kafka-reassign-partitions --verify removes throttles, also while an earlier version leads the metadata.
+            if (e.code() != ErrorCode.UNSUPPORTED || !ThrottleDecisions.isApplied(metadata.image(), request)) {
+                throw e;
+            }
+        }
+        if (!request.validateOnly()) {
+            metadata.await(image -> ThrottleDecisions.isApplied(image, request), SEEN_WITHIN);
+        }
+        return new AlterThrottle.Result();
+    }
+}

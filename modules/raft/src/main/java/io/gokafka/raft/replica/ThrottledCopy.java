@@ -1,0 +1,94 @@
+package io.gokafka.raft.replica;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.raft.message.RaftMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copy of a leader's log to one new replica, while the {@link BrokerThrottle} limits that copy.
+ *
+ * <p>A copy that is slower than the producers would never end. So each appended byte entitles the copy to a byte and a quarter. A copy that
+ * gets less from the throttle sends the rest without waiting: these messages are <i>forced</i>.
+ *
+ * <p>For the group's thread.
+ */
+final class ThrottledCopy {
+    /** A follower that was slow for a while does not get all that it missed in one burst. Above the largest batch and its quarter. */
+    private static final long MOST_OWED_BYTES = 64 << 20;
+
+    private final GroupContext context;
+    private final BrokerThrottle throttle;
+    private final BrokerId to;
+    private final long term;
+    private BrokerThrottle.@Nullable Turn turn;
+    private boolean hasSent;
+    private boolean isForced;
+    private boolean hasReachedEnd;
+    private long endBeforeRead;
+    private long appended;
+    /** What the copy is entitled to, less what it has sent. */
+    private long owed;
+
+    /** @param appended the bytes that the leader has appended in its term so far */
+    ThrottledCopy(GroupContext context, BrokerId to, long term, long appended) {
+        this.context = context;
+        this.throttle = context.options().throttle();
+        this.to = to;
+        this.term = term;
+        this.appended = appended;
+    }
+
+    /**
+     * How many bytes may be read for the next message. After a number above 0, {@link #sending} has to follow.
+     *
+     * @param nowAppended the bytes that the leader has appended in its term so far
+     * @return 0 when the message has to wait; the group is woken when it is the message's turn
+     */
+    int allowance(long nowAppended) {
+        owed = Math.min(MOST_OWED_BYTES, owed + (nowAppended - appended) * 5 / 4);
+        appended = nowAppended;
+        endBeforeRead = context.logState().lastIndex();
+        int most = context.settings().maxMessage();
+        if (turn == null) {
+            // After any task the leader sends what it can.
+            turn = throttle.ask(to, most, !hasSent, () -> context.mailbox().post(() -> {}));
+        }
+        int granted = turn.granted();
+        int usual = throttle.messageBytes(to, most);
+        isForced = granted == 0 && owed >= usual;
+        return isForced ? (int) Math.min(most, owed) : granted;
+    }
+
+    /** Whether the last message had all entries that the log had before the message was read. */
+    boolean hasReachedEnd() {
+        return hasReachedEnd;
+    }
+
+    /** Counts the message, and announces it to the receiver. Both arguments are 0 when what was read is not sent. */
+    void sending(int bytes, long lastIndex) {
+        hasReachedEnd = lastIndex >= endBeforeRead;
+        if (isForced) {
+            throttle.sentForced(to, bytes);
+            owed -= bytes;
+        } else {
+            endTurn(bytes);
+            owed = Math.max(Math.min(owed, 0), owed - bytes);
+        }
+        if (bytes > 0) {
+            hasSent = true;
+            context.transport().send(to, new RaftMessage.Throttled(term, bytes, isForced));
+        }
+    }
+
+    /** The replica has caught up, is not limited any more, or is gone. */
+    void end() {
+        endTurn(0);
+    }
+
+    private void endTurn(int sentBytes) {
+        if (turn != null) {
+            turn.end(sentBytes);
+            turn = null;
+        }
+    }
+}
