@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** When a broker with an empty disk takes the place of the member with its name. Pure. */
@@ -73,21 +75,44 @@ public final class ReplacementDecisions {
     /** The old disk may only be unmounted, and it could not return once it is fenced. */
     private static void refuseLossOfOnlyReplicas(ClusterImage image, BrokerId broker) {
         List<BrokerId> alone = List.of(broker);
-        List<String> partitions = image.topics().values().stream()
-                .flatMap(topic -> IntStream.range(0, topic.partitionCount())
-                        .filter(p -> topic.replicas(p).equals(alone)
-                                || topic.placements().get(p).from().equals(alone))
-                        .mapToObj(p -> topic.name() + "-" + p))
-                .toList();
-        if (!partitions.isEmpty()) {
+        String only = names(
+                image,
+                (topic, p) -> topic.replicas(p).equals(alone)
+                        || topic.placements().get(p).from().equals(alone));
+        if (!only.isEmpty()) {
             throw new RequestException(
                     ErrorCode.BROKER_ID_TAKEN,
                     "broker '" + broker
                             + "' has an empty data directory, but its old directory has the only replica of "
-                            + String.join(", ", partitions.subList(0, Math.min(MOST_NAMED, partitions.size())))
-                            + (partitions.size() > MOST_NAMED ? " and more" : "")
-                            + ". Start the broker on its old directory. If that directory is lost, delete these"
-                            + " topics, and start the broker again");
+                            + only + ". Start the broker on its old directory. If that directory is lost, delete"
+                            + " these topics, and start the broker again");
         }
+        // The metadata names added replicas before they have the log. A new leader proves that they have it.
+        String unproven = names(image, (topic, p) -> {
+            ClusterImage.Leader last = image.leaders().get(new ClusterImage.PartitionKey(topic.id(), p));
+            return topic.initialVoters(p).equals(alone)
+                    && topic.replicas(p).contains(broker)
+                    && last != null
+                    && last.broker().equals(broker);
+        });
+        if (!unproven.isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE,
+                    "the old directory of broker '" + broker + "' may have the only complete replica of " + unproven
+                            + ", as no other replica was elected yet. If that lasts, start the broker on its old"
+                            + " directory, or run: gokafka topics recover NAME --accept-loss");
+        }
+    }
+
+    /** The first partitions that pass a test, for a message; empty when none does. */
+    private static String names(ClusterImage image, BiPredicate<ClusterImage.Topic, Integer> test) {
+        List<String> partitions = image.topics().values().stream()
+                .flatMap(topic -> IntStream.range(0, topic.partitionCount())
+                        .filter(p -> test.test(topic, p))
+                        .mapToObj(p -> topic.name() + "-" + p))
+                .limit(MOST_NAMED + 1)
+                .toList();
+        return partitions.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
+                + (partitions.size() > MOST_NAMED ? " and more" : "");
     }
 }

@@ -68,12 +68,26 @@ final class ReplacementDecisionsTest {
     @Test
     void diskWithTheOnlyReplicaOfAPartitionIsNotReplaced() {
         TopicCreated single = new TopicCreated("t", uuid(9), 1, Map.of(), List.of(List.of(id("b")), List.of(id("a"))));
-        Records.replay(state, List.of(ClusterRecordCodec.encode(single)));
+        replay(single);
 
         assertRefused(
                 ErrorCode.BROKER_ID_TAKEN,
                 "only replica of t-1.",
                 () -> ReplacementDecisions.replace(state, emptyDisk(7), uuid(1)));
+    }
+
+    @Test
+    void partitionThatBeganOnTheLostDiskAloneNeedsANewLeaderFirst() {
+        replay(new TopicCreated("t", uuid(9), 3, Map.of(), List.of(List.of(id("a")))));
+        replay(new ClusterRecord.LeaderChanged(uuid(9), 0, id("a"), 1));
+        replay(new ClusterRecord.ReplicasAssigned(uuid(9), 0, List.of(id("a"), id("b"))));
+        assertRefused(
+                ErrorCode.UNAVAILABLE,
+                "only complete replica of t-0,",
+                () -> ReplacementDecisions.replace(state, emptyDisk(7), uuid(1)));
+
+        replay(new ClusterRecord.LeaderChanged(uuid(9), 0, id("b"), 2));
+        assertTrue(ReplacementDecisions.replace(state, emptyDisk(7), uuid(1)).answer());
     }
 
     @Test
@@ -86,6 +100,10 @@ final class ReplacementDecisionsTest {
         assertEquals(List.of(broker("a", 1), broker("b", 2)), fresh.view().brokers());
         assertTrue(ReplacementDecisions.replaced(fresh.view(), emptyDisk(7)).isPresent());
         assertEquals(List.of(), ClusterDecisions.found(fresh, founders).records());
+    }
+
+    private void replay(ClusterRecord record) {
+        Records.replay(state, List.of(ClusterRecordCodec.encode(record)));
     }
 
     private static JoinCluster emptyDisk(int directory) {
