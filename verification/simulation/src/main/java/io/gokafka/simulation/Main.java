@@ -14,11 +14,12 @@ public final class Main {
               --first SEED     the first seed (1)
               --threads N      how many seeds run at a time (1)
               --one-partition  simulates one partition with its Raft group instead of whole brokers
+              --first-starts   simulates first starts and lost disks, without an operator's command
               --keep-going     prints one line for each violation, and goes on
               --trace          prints the events of each seed, also when no rule is broken
             """;
     private static final Set<String> OPTIONS =
-            Set.of("seeds", "first", "threads", "one-partition", "keep-going", "trace");
+            Set.of("seeds", "first", "threads", "one-partition", "first-starts", "keep-going", "trace");
     private static final long REPORT_NANOS = 10_000_000_000L;
 
     private final long first;
@@ -75,8 +76,15 @@ public final class Main {
         return violations.get() == 0 && done.get() == end - first;
     }
 
+    private Runs runs() {
+        if (options.containsKey("first-starts")) {
+            return Runs.ofFirstStarts();
+        }
+        return options.containsKey("one-partition") ? Runs.ofOnePartition() : Runs.ofWholeBrokers();
+    }
+
     private void work() {
-        Runs runs = options.containsKey("one-partition") ? Runs.ofOnePartition() : Runs.ofWholeBrokers();
+        Runs runs = runs();
         for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
             try {
                 events.addAndGet(runs.run(seed).events());

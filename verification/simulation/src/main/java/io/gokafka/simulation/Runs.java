@@ -34,12 +34,21 @@ public interface Runs {
         };
     }
 
+    /** Whole brokers that found a cluster under faults, and return with empty disks. */
+    static Runs ofFirstStarts() {
+        return loaded("FoundingRun");
+    }
+
     /** Whole brokers with Kafka clients. The first seed takes seconds, as the broker's classes are loaded again. */
     static Runs ofWholeBrokers() {
+        return loaded("ClusterRun");
+    }
+
+    private static Runs loaded(String simpleName) {
         ClassLoader loader = new SimulationLoader(
                 Set.of(Runs.class.getName(), Simulation.Result.class.getName(), Violation.class.getName()));
         try {
-            return loader.loadClass("io.gokafka.simulation.cluster.ClusterRun")
+            return loader.loadClass("io.gokafka.simulation.cluster." + simpleName)
                     .asSubclass(Runs.class)
                     .getConstructor()
                     .newInstance();

@@ -1,5 +1,6 @@
 package io.gokafka.simulation.cluster;
 
+import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.broker.Broker;
@@ -29,6 +30,7 @@ final class BrokerProcess {
     Optional<KafkaApis> kafkaPort = Optional.empty();
 
     private Optional<Broker> broker = Optional.empty();
+    private Optional<ConfigException> refusal = Optional.empty();
 
     BrokerProcess(Cluster cluster, Machine machine, String name) {
         this.cluster = cluster;
@@ -49,6 +51,8 @@ final class BrokerProcess {
                 run(settings);
             } catch (RequestException e) {
                 Story.tell(() -> "has not joined: " + e.getMessage());
+            } catch (ConfigException e) {
+                refusal = Optional.of(e);
             }
             cluster.operator().start("exit", this::exited);
         });
@@ -60,11 +64,18 @@ final class BrokerProcess {
                 Broker.start(ConfigLoader.load(Optional.empty(), Map.of(), settings), Plugins.discover(List.of()));
         broker = Optional.of(started);
         started.terminated().exceptionally(_ -> null).join(); // a fault is in the log, and judged there
+        if (machine.expectsRefusal()
+                && started.terminated().isCompletedExceptionally()
+                && started.terminated().exceptionNow() instanceof ConfigException refused) {
+            throw refused;
+        }
     }
 
     /** A supervisor starts a broker again that has given up joining. */
     private void exited() throws InterruptedException {
-        if (!process.isDead()) {
+        if (!process.isDead() && refusal.isPresent()) {
+            machine.refused(refusal.get());
+        } else if (!process.isDead()) {
             machine.crash();
             if (broker.isEmpty()) {
                 Thread.sleep(RESTART_PAUSE);

@@ -1,5 +1,6 @@
 package io.gokafka.simulation.cluster;
 
+import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.simulation.kafka.Connection;
 import io.gokafka.simulation.kafka.Dialer;
 import io.gokafka.simulation.runtime.EventLoop;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The machines of one run and the network between them. The operator and each client have a node in that network, too. */
@@ -31,6 +33,7 @@ final class Cluster {
     private final Path folder;
     private final SimulatedProcess operator;
     private final Map<ApiKeys, CompletableFuture<Machine>> nextRequests = new HashMap<>();
+    private Consumer<ConsensusContext> onConsensusStart = _ -> {};
     private int nextNode = OPERATOR + 1;
     private int heldRequestsPerMille;
 
@@ -79,6 +82,15 @@ final class Cluster {
         if (awaited != null) {
             awaited.complete(machine);
         }
+    }
+
+    /** Sets the rule that is checked whenever a broker begins to take part in a cluster. */
+    void onConsensusStart(Consumer<ConsensusContext> rule) {
+        onConsensusStart = rule;
+    }
+
+    void consensusStarts(ConsensusContext context) {
+        onConsensusStart.accept(context);
     }
 
     /** The broker that runs at an IP address. */

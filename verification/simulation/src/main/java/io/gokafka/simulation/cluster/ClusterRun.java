@@ -111,11 +111,11 @@ public final class ClusterRun implements Runs {
         }
     }
 
-    private interface Obstacle {
+    interface Obstacle {
         Optional<String> find() throws InterruptedException;
     }
 
-    private static void await(Obstacle obstacle) throws InterruptedException {
+    static void await(Obstacle obstacle) throws InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         for (Optional<String> found = obstacle.find(); found.isPresent(); found = obstacle.find()) {
             if (System.nanoTime() > deadline) {
@@ -125,7 +125,7 @@ public final class ClusterRun implements Runs {
         }
     }
 
-    private static Path newFolder() {
+    static Path newFolder() {
         try {
             return Files.isWritable(MEMORY)
                     ? Files.createTempDirectory(MEMORY, "gokafka-simulation-")
@@ -135,7 +135,7 @@ public final class ClusterRun implements Runs {
         }
     }
 
-    private static void delete(Path folder) {
+    static void delete(Path folder) {
         try (Stream<Path> tree = Files.walk(folder)) {
             for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);

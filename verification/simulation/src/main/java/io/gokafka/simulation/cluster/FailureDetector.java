@@ -39,6 +39,7 @@ final class FailureDetector {
         for (BrokerProcess other : cluster.running()) {
             other.consensus
                     .filter(theirs -> own.knows(theirs) || theirs.knows(own) || own.equals(theirs))
+                    .filter(own::admits)
                     .filter(_ -> !other.process().isPaused())
                     .filter(_ -> cluster.network()
                             .connects(other.machine().node(), broker.machine().node()))

@@ -30,6 +30,6 @@ enum Fault {
     REMOVE,
     /** A broker loses all of its logs, and keeps its identity. */
     LOSE_LOGS,
-    /** A broker loses its disk, is removed, and joins again under its old name. */
+    /** A broker loses its disk, and joins again under its old name. In half of the cases the broker is removed first. */
     LOSE_DISK
 }

@@ -246,7 +246,9 @@ final class Faults {
         if (mayLoseData()) {
             machine.duty(Machine.Duty.LOST);
             machine.replaceDisk();
-            operator.removeBroker(machine);
+            if (chance.below(2) == 0) {
+                operator.removeBroker(machine);
+            }
             operator.addBroker(machine);
         }
     }

@@ -2,6 +2,10 @@ package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.simulation.runtime.Story;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,9 +27,16 @@ final class Machine {
         LOST
     }
 
+    /** A disk with the number of its data directory. */
+    record Volume(Disk disk, int directory) {}
+
     private final Cluster cluster;
     private final int node;
-    private final Disk disk;
+    private BrokerId id;
+    private Disk disk;
+    private int directory;
+    private Optional<List<Machine>> joinList = Optional.empty();
+    private boolean expectsRefusal;
     private Duty duty = Duty.UNUSED;
     private int directories;
     private int starts;
@@ -35,6 +46,7 @@ final class Machine {
     Machine(Cluster cluster, int node) {
         this.cluster = cluster;
         this.node = node;
+        id = new BrokerId("b" + (node + 1));
         disk = new Disk(cluster.chance());
     }
 
@@ -44,7 +56,7 @@ final class Machine {
     }
 
     BrokerId id() {
-        return new BrokerId("b" + (node + 1));
+        return id;
     }
 
     HostPort address(int port) {
@@ -53,6 +65,10 @@ final class Machine {
 
     Disk disk() {
         return disk;
+    }
+
+    Path dataDirectory() {
+        return cluster.folder().resolve(node + "-" + directory);
     }
 
     Duty duty() {
@@ -79,22 +95,69 @@ final class Machine {
     private Map<String, String> settings() {
         Map<String, String> settings = new TreeMap<>(cluster.scenario().settings());
         settings.put("id", id().value());
-        settings.put(
-                "data-dir", cluster.folder().resolve(id() + "-" + directories).toString());
+        settings.put("data-dir", dataDirectory().toString());
         settings.put("storage", SimulatedPlugins.NAME);
         settings.put("consensus", SimulatedPlugins.NAME);
         settings.put("transports", SimulatedPlugins.NAME + ',' + SimulatedPlugins.KAFKA);
         settings.put("raft-addr", address(19092).toString());
         settings.put("http-addr", address(HTTP_PORT).toString());
-        if (node > 0 || directories > 0) {
-            settings.put(
-                    "join-addr",
-                    cluster.machines(Duty.MEMBER).stream()
-                            .filter(other -> other.node != node)
-                            .map(other -> other.address(NATIVE_PORT).toString())
-                            .collect(Collectors.joining(",")));
-        }
+        settings.put(
+                "join-addr",
+                joinList.orElseGet(this::otherMembers).stream()
+                        .map(other -> other.address(NATIVE_PORT).toString())
+                        .collect(Collectors.joining(",")));
         return settings;
+    }
+
+    /** None for the first start of the first machine. */
+    private List<Machine> otherMembers() {
+        return cluster.machines(Duty.MEMBER).stream()
+                .filter(other -> other.node != node && (node > 0 || directories > 0))
+                .toList();
+    }
+
+    /** Gives every start the same {@code join-addr}. Without this, a broker lists the other members. */
+    void joinThrough(List<Machine> machines) {
+        joinList = Optional.of(machines);
+    }
+
+    /** From the next start on, the broker has the name and the {@code join-addr} of another machine's broker. */
+    void imitate(Machine other) {
+        id = other.id;
+        joinList = other.joinList;
+    }
+
+    /** The cluster is to refuse the broker once. Any other refusal fails the run. */
+    void expectRefusal() {
+        expectsRefusal = true;
+    }
+
+    boolean expectsRefusal() {
+        return expectsRefusal;
+    }
+
+    /** The broker has exited because of its configuration or its data directory. */
+    void refused(ConfigException why) {
+        Story.tell(() -> "is refused: " + why.getMessage());
+        if (!expectsRefusal) {
+            throw why;
+        }
+        expectsRefusal = false;
+        crash();
+    }
+
+    /** An empty disk. */
+    Volume newVolume() {
+        return new Volume(new Disk(cluster.chance()), ++directories);
+    }
+
+    /** Cuts the power, and puts a disk in. Returns the disk that was there. */
+    Volume mount(Volume volume) {
+        crash();
+        Volume old = new Volume(disk, directory);
+        disk = volume.disk();
+        directory = volume.directory();
+        return old;
     }
 
     /** Cuts the power. */
@@ -112,7 +175,7 @@ final class Machine {
     void replaceDisk() {
         crash();
         disk.erase();
-        directories++;
+        directory = ++directories;
     }
 
     void setClock(long offsetMillis) {

@@ -52,6 +52,13 @@ final class Replicas {
                         }));
     }
 
+    /** How many running replicas of a group have a vote on their disks. */
+    int withVote(LogId group) {
+        return (int) groups.getOrDefault(group, Map.of()).values().stream()
+                .filter(Replicas::hasVoted)
+                .count();
+    }
+
     private static boolean hasVoted(SimulatedConsensus.@Nullable ReplicaStatus replica) {
         return replica != null && !replica.store().votes().load().equals(Vote.NONE);
     }

@@ -33,6 +33,13 @@ record Scenario(
     /** The longest time for which a broker remembers anything of an idle client. */
     static final Duration LONGEST_RETENTION = Duration.ofDays(7);
 
+    /** The same with so many brokers, and three replicas of every topic. */
+    Scenario withThreeReplicas(int count) {
+        Map<String, String> changed = new TreeMap<>(settings);
+        changed.put("default-replication-factor", "3");
+        return new Scenario(count, 3, faults, contention, isClassicGroup, isCompacted, transactionTimeout, changed);
+    }
+
     static Scenario of(Scheduler chance) {
         List<Fault> faults = new ArrayList<>();
         int oneIn = List.of(2, 4, 12).get(chance.below(3));

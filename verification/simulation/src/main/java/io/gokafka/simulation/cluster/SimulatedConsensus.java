@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -50,6 +51,7 @@ final class SimulatedConsensus implements Consensus, Timers {
     private Set<BrokerId> peers;
     private Map<BrokerId, SimulatedConsensus> view;
     private Consumer<Set<BrokerId>> listener = _ -> {};
+    private Set<UUID> fenced = Set.of();
     private long rounds;
 
     private SimulatedConsensus(BrokerProcess broker, ConsensusContext context, RaftSettings settings) {
@@ -63,6 +65,7 @@ final class SimulatedConsensus implements Consensus, Timers {
 
     static SimulatedConsensus start(BrokerProcess broker, ConsensusContext context, RaftSettings settings) {
         SimulatedConsensus consensus = new SimulatedConsensus(broker, context, settings);
+        broker.cluster().consensusStarts(context);
         broker.consensus = Optional.of(consensus);
         broker.cluster().failureDetector().changed();
         consensus.after(HOUSEKEEPING, consensus::housekeep);
@@ -109,7 +112,27 @@ final class SimulatedConsensus implements Consensus, Timers {
 
     /** Whether this broker has the other one's address, and so connects to the other one. */
     boolean knows(SimulatedConsensus other) {
-        return peers.contains(other.context.self());
+        return peers.contains(other.context.self()) && context.clusterId().equals(other.context.clusterId());
+    }
+
+    /** Whether this broker calls at the address of a broker with this name. */
+    boolean calls(BrokerId other) {
+        return peers.contains(other);
+    }
+
+    /** Whether the other broker can be in this broker's view: it is not fenced, and is no second process with this broker's name. */
+    boolean admits(SimulatedConsensus other) {
+        return equals(other)
+                || (!other.context.self().equals(context.self())
+                        && other.context.directory().filter(fenced::contains).isEmpty());
+    }
+
+    @Override
+    public void fence(Set<UUID> directories) {
+        fenced = directories;
+        Map<BrokerId, SimulatedConsensus> admitted = new LinkedHashMap<>(view);
+        admitted.values().removeIf(other -> !admits(other));
+        see(admitted);
     }
 
     /** The failure detector has a new view. */

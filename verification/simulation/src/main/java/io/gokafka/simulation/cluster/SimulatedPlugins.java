@@ -6,6 +6,7 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageProvider;
@@ -18,6 +19,7 @@ import io.gokafka.raft.RaftSettings;
 import io.gokafka.transport.kafka.server.KafkaApis;
 import io.gokafka.transport.kafka.server.ServerSettings;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,6 +64,24 @@ public final class SimulatedPlugins {
         @Override
         public Consensus start(ConsensusContext context) {
             return SimulatedConsensus.start(BrokerProcess.current(), context, RAFT.read(context.settings()));
+        }
+
+        /** JGroups calls at the address of a missing member every 0.4 to 1.2 s. */
+        @Override
+        public boolean awaitPeer(HostPort bindAddress, Security security, Duration atMost) {
+            Cluster cluster = BrokerProcess.current().cluster();
+            Machine machine = BrokerProcess.current().machine();
+            try {
+                Thread.sleep(Duration.ofMillis(
+                        Math.min(atMost.toMillis(), cluster.chance().between(0, 1_200))));
+            } catch (InterruptedException e) {
+                return false;
+            }
+            return cluster.running().stream()
+                    .filter(other -> !other.process().isPaused())
+                    .filter(other -> cluster.network().connects(other.machine().node(), machine.node()))
+                    .flatMap(other -> other.consensus.stream())
+                    .anyMatch(other -> other.calls(machine.id()));
         }
     }
 

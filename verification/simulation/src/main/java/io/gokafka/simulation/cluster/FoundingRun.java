@@ -1,0 +1,107 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.simulation.Runs;
+import io.gokafka.simulation.Simulation;
+import io.gokafka.simulation.check.ClientHistory;
+import io.gokafka.simulation.check.ExactlyOnce;
+import io.gokafka.simulation.check.Stored;
+import io.gokafka.simulation.invariant.Violation;
+import io.gokafka.simulation.kafka.Fetcher;
+import io.gokafka.simulation.kafka.IdempotentWriter;
+import io.gokafka.simulation.kafka.Library;
+import io.gokafka.simulation.runtime.EventLoop;
+import io.gokafka.simulation.runtime.SimulatedProcess;
+import io.gokafka.simulation.runtime.Story;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * One run of whole brokers that start for the first time under faults, and then lose disks. No operator gives a command. There must never
+ * be two clusters ({@link OneCluster}), and no acknowledged record may be lost. Must be loaded by a
+ * {@link io.gokafka.simulation.loader.SimulationLoader}.
+ */
+public final class FoundingRun implements Runs {
+    private static final TopicPartition EVENTS = new TopicPartition("events", 0);
+    private static final int LOSSES = 2;
+
+    private Supplier<String> story = () -> "";
+
+    /** For the class loader. */
+    public FoundingRun() {}
+
+    @Override
+    public Simulation.Result run(long seed) {
+        EventLoop loop = EventLoop.begin(seed);
+        story = loop.story()::toString;
+        Scenario scenario =
+                Scenario.of(loop.scheduler()).withThreeReplicas(loop.scheduler().below(3) == 0 ? 5 : 3);
+        Cluster cluster = new Cluster(scenario, ClusterRun.newFolder(), new SimulatedProcess(loop, "operator"));
+        cluster.onConsensusStart(new OneCluster(cluster)::check);
+        ClientHistory history = new ClientHistory();
+        IdempotentWriter writer =
+                new IdempotentWriter("writer", Library.JAVA, cluster.newClientNode(), history, EVENTS);
+        long[] written = {0};
+        try {
+            loop.run(cluster.operator(), () -> written[0] = script(cluster, writer, history));
+        } catch (Violation | RuntimeException e) {
+            throw new Violation("seed " + seed + ": " + e.getMessage() + '\n' + scenario, e);
+        } finally {
+            cluster.machines().forEach(Machine::crash);
+            ClusterRun.delete(cluster.folder());
+        }
+        return new Simulation.Result(
+                loop.scheduler().trace().hash(), loop.scheduler().trace().count(), written[0]);
+    }
+
+    @Override
+    public String trace() {
+        return story.get();
+    }
+
+    /** Returns how many records the cluster has at the end. */
+    private static long script(Cluster cluster, IdempotentWriter writer, ClientHistory history)
+            throws InterruptedException {
+        boolean hasOneList = cluster.chance().below(4) > 0;
+        if (!new FirstStarts(cluster).make(hasOneList)) {
+            return 0;
+        }
+        new Operator(cluster).createTopic(EVENTS.topic(), 1, Map.of("retention.ms", "-1"));
+        LostDisks disks = new LostDisks(cluster, hasOneList, () -> {
+            while (!writer.step()) {
+                Story.tell(() -> "writes again");
+            }
+        });
+        for (int i = 0; i < LOSSES; i++) {
+            disks.loseOne();
+        }
+        List<Stored> records = readAll(cluster);
+        ExactlyOnce.check(history, Map.of(EVENTS, records), Map.of());
+        if (hasOneList) {
+            disks.loseAllButOne();
+        }
+        return records.size();
+    }
+
+    private static List<Stored> readAll(Cluster cluster) throws InterruptedException {
+        Fetcher fetcher = new Fetcher(Library.JAVA, cluster.newClientNode());
+        List<Stored> records = new ArrayList<>();
+        long[] next = {0};
+        ClusterRun.await(() -> {
+            long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
+            Optional<Fetcher.Page> page = fetcher.fetch(EVENTS, next[0], deadline);
+            page.ifPresent(read -> {
+                records.addAll(read.records());
+                next[0] = read.next();
+            });
+            return page.filter(read -> read.next() >= read.highWatermark()).isPresent()
+                    ? Optional.empty()
+                    : Optional.of("the records cannot be read");
+        });
+        return records;
+    }
+}

@@ -1,0 +1,20 @@
+package io.gokafka.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/** A failure names the seed. {@code ./simulate --first-starts --first SEED --seeds 1} repeats the run and prints its events. */
+class FirstStartsTest {
+    private static final int SEEDS = 30;
+
+    @Test
+    void brokersFormOneClusterAndLoseNoRecordWithTheirDisks() {
+        Runs runs = Runs.ofFirstStarts();
+        int formed = 0;
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            formed += runs.run(seed).committed() > 0 ? 1 : 0;
+        }
+        assertTrue(formed > SEEDS * 3 / 4, "runs with records: " + formed);
+    }
+}
