@@ -148,7 +148,7 @@ public final class Node {
         return down;
     }
 
-    /** It dies, and all its data is gone. Until {@link #removed} the cluster refuses it under its name. */
+    /** It dies, and all its data is gone. It stays down until {@link #removed}: the cluster would take it back, and the removal would then hit a running broker. */
     public synchronized void wipe() throws IOException {
         whileDown(Disk::wipe);
         needsRemoval = true;
@@ -165,13 +165,13 @@ public final class Node {
     }
 
     /**
-     * Starts it, unless it runs.
+     * Starts it, unless it runs. One that waits for its removal counts as {@linkplain #hasEnded ended} instead.
      *
      * @param members brokers to join, perhaps none
      */
     public synchronized void start(List<String> members) throws IOException {
         wanted = true;
-        if (isRunning()) {
+        if (isRunning() || needsRemoval) {
             return;
         }
         startedWhenFull = disk.isFull();

@@ -65,7 +65,7 @@ final class DiskFaults {
 
     /** All is gone, the identity too: the operator removes the broker, and it joins as a new one. */
     private static Fault.Ongoing wipe(World world, Node node, Random random) throws IOException {
-        Excuse excuse = node.suspect(); // it is refused under its old name until it was removed
+        Excuse excuse = node.suspect(); // it counts as ended until it was removed
         node.wipe();
         return Fault.Ongoing.of(node.id() + " lost all", () -> {
             new Removal(world).retry(node);

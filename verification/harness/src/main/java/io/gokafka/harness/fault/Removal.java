@@ -32,7 +32,7 @@ final class Removal {
         this.world = world;
     }
 
-    /** Tries it, if it is needed; when nobody can decide it now, it is tried again when the broker has been refused. */
+    /** Tries it, if it is needed; when nobody can decide it now, it is tried again when the broker is revived. */
     void retry(Node node) {
         if (!node.needsRemoval()) {
             return;
