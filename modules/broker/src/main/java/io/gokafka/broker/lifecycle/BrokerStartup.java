@@ -124,7 +124,11 @@ public final class BrokerStartup {
         parts.add("core", core);
         directory.store(identity); // of a new cluster only now: a start that has failed by here founds none
         announce(directory, identity);
-        core.start(directory, endpoints, answers, status, instances, running, version);
+        try {
+            core.start(directory, endpoints, answers, status, instances, running, version);
+        } finally {
+            running.startEnded();
+        }
         LOG.log(Level.INFO, "broker {0} of cluster {1} runs: {2}", self, identity.clusterId(), endpoints);
         return running;
     }

@@ -20,6 +20,7 @@ public final class RunningBroker implements AutoCloseable {
     private final Closer parts;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> terminated = new CompletableFuture<>();
+    private final CompletableFuture<Void> startEnded = new CompletableFuture<>();
     private final AtomicBoolean closing = new AtomicBoolean();
 
     RunningBroker(BrokerInfo info, Path dataDirectory, Closer parts) {
@@ -48,6 +49,11 @@ public final class RunningBroker implements AutoCloseable {
         return terminated;
     }
 
+    /** The start has added its last part, or has failed. A fault closes the parts only after that, as the start still uses them. */
+    void startEnded() {
+        startEnded.complete(null);
+    }
+
     /** Ends the broker because it cannot go on; on a thread of its own, since the caller may be one that it waits for. */
     void fail(Throwable fault) {
         if (closing.compareAndSet(false, true)) {
@@ -66,6 +72,7 @@ public final class RunningBroker implements AutoCloseable {
 
     private void endWith(Throwable fault) {
         Thread.ofPlatform().name("broker-stop").start(() -> {
+            startEnded.join();
             parts.close();
             ready.completeExceptionally(fault);
             terminated.completeExceptionally(fault);
