@@ -77,6 +77,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Partitions have had elections for half an hour. Look at the network and the load of the brokers."
+      - alert: GokafkaMovesStandStill
+        expr: max by (job) (min_over_time(gokafka_cluster_partitions_moving[15m]) > 0 and changes(gokafka_cluster_move_left_bytes[15m]) == 0)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Moves of partitions copy nothing. Run 'gokafka status' and 'gokafka brokers throttle'."
+      - alert: GokafkaReplicationFactorsUneven
+        expr: max by (job) (gokafka_cluster_topics_uneven) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "Some partitions have fewer replicas than others of their topic. Run 'gokafka topics list', then 'gokafka topics alter NAME --replication-factor N'."
       - alert: GokafkaLagGrows
         expr: deriv(kafka_consumergroup_lag_sum[10m]) > 1
         for: 30m

@@ -20,6 +20,20 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples: []
+  - name: moves that stand still and an uneven topic in one cluster, and a slow move in another
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_cluster_partitions_moving{job="k",instance="a"}', values: 1x40}
+      - {series: 'gokafka_cluster_move_left_bytes{job="k",instance="a"}', values: 500x40}
+      - {series: 'gokafka_cluster_topics_uneven{job="k",instance="a"}', values: 1x40}
+      - {series: 'gokafka_cluster_partitions_moving{job="slow",instance="b"}', values: 1x40}
+      - {series: 'gokafka_cluster_move_left_bytes{job="slow",instance="b"}', values: 500-1x40}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="GokafkaMovesStandStill",job="k"}', value: 1}
+          - {labels: '{alertname="GokafkaReplicationFactorsUneven",job="k"}', value: 1}
   - name: a broker in trouble
     interval: 1m
     input_series:

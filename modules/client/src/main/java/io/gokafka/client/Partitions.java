@@ -2,11 +2,14 @@ package io.gokafka.client;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AlterReplicationFactor;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListReassignments;
+import io.gokafka.api.request.MoveReplicas;
+import io.gokafka.api.request.PlannedMove;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.cluster.Caller;
@@ -61,6 +64,27 @@ public final class Partitions {
      */
     public void move(TopicPartition partition, List<BrokerId> replicas) {
         caller.ask(new ReassignPartition(partition.topic(), partition.partition(), Optional.of(replicas)));
+    }
+
+    /**
+     * Moves a whole topic, or the replicas of a whole broker. Answered when that is decided: {@link #moving} lists the partitions until they
+     * are done.
+     *
+     * @return the moves that have begun, or would
+     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_REPLICA_ASSIGNMENT} when that cannot be
+     */
+    public List<PlannedMove> move(MoveReplicas request) {
+        return caller.ask(request).moves();
+    }
+
+    /**
+     * Gives each partition of a topic the same number of replicas, on brokers that the cluster chooses. Answered when that is decided.
+     *
+     * @return the moves that have begun
+     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_REPLICATION_FACTOR} when too few brokers are up
+     */
+    public List<PlannedMove> setReplicationFactor(String topic, int factor) {
+        return caller.ask(new AlterReplicationFactor(topic, factor, false)).moves();
     }
 
     /**

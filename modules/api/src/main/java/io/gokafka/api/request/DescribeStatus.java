@@ -39,6 +39,20 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             moves = List.copyOf(moves);
             attention = List.copyOf(attention);
         }
+
+        /** The bytes that all moves still have to copy. */
+        public long bytesLeftToMove() {
+            return moves.stream()
+                    .mapToLong(move -> move.total() - move.copied())
+                    .sum();
+        }
+
+        /** When the last move will end, in seconds from now; empty while nothing is seen to move. */
+        public OptionalLong secondsLeftToMove() {
+            return moves.stream()
+                    .flatMapToLong(move -> move.secondsLeft().stream())
+                    .max();
+        }
     }
 
     /**
@@ -76,7 +90,7 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
      * @param to the brokers that keep it afterwards
      * @param copied bytes that its new replicas have
      * @param total bytes that they need
-     * @param secondsLeft at the present pace; empty while nothing is seen to move
+     * @param secondsLeft at the present pace, which all moves share; empty while nothing is seen to move
      */
     public record Move(
             TopicPartition partition, List<BrokerId> to, long copied, long total, OptionalLong secondsLeft) {}

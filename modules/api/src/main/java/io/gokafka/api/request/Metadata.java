@@ -85,12 +85,25 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
      * @param replicationFactor how many replicas a partition shall have; fewer brokers may be there now
      * @param configs what was set for it; the rest has the cluster's defaults
      * @param partitions in the order of their numbers
+     * @param lowestFactor where the partitions have different replication factors, the lowest, and {@code replicationFactor} is the highest;
+     *     else 0. Partitions that are being moved do not count
      */
     public record Topic(
-            String name, UUID id, int replicationFactor, Map<String, String> configs, List<Partition> partitions) {
+            String name,
+            UUID id,
+            int replicationFactor,
+            Map<String, String> configs,
+            List<Partition> partitions,
+            int lowestFactor) {
         public Topic {
             configs = Copies.of(configs);
             partitions = List.copyOf(partitions);
+        }
+
+        /** A topic whose partitions all have the same replication factor. */
+        public Topic(
+                String name, UUID id, int replicationFactor, Map<String, String> configs, List<Partition> partitions) {
+            this(name, id, replicationFactor, configs, partitions, 0);
         }
     }
 

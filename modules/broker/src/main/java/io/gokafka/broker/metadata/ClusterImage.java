@@ -157,6 +157,19 @@ public record ClusterImage(
             return placements.stream().mapToInt(Placement::factor).max().orElse(definition.replicationFactor());
         }
 
+        /** The lowest replication factor, where the partitions that are not being moved have different ones; else 0. */
+        public int lowestFactor() {
+            int lowest = Integer.MAX_VALUE;
+            int highest = 0;
+            for (Placement each : placements) {
+                if (!each.isMoving()) {
+                    lowest = Math.min(lowest, each.factor());
+                    highest = Math.max(highest, each.factor());
+                }
+            }
+            return lowest < highest ? lowest : 0;
+        }
+
         /** The replicas that the group of a partition was created with. */
         public List<BrokerId> initialVoters(int partition) {
             return definition.initialVoters().get(partition);

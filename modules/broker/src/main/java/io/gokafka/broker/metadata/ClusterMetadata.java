@@ -7,6 +7,7 @@ import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.AlterReplicationFactor;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
@@ -17,6 +18,7 @@ import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.ListReassignments;
+import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.security.ScramCredential;
@@ -313,6 +315,16 @@ public final class ClusterMetadata implements AutoCloseable {
     /** See {@link ReassignmentDecisions#reassign}. */
     public CompletableFuture<ReassignPartition.Result> reassign(ReassignPartition request) {
         return decide(state -> ReassignmentDecisions.reassign(state, request));
+    }
+
+    /** See {@link BulkMoveDecisions#alter}. */
+    public CompletableFuture<AlterReplicationFactor.Result> alterReplicationFactor(AlterReplicationFactor request) {
+        return decide(state -> BulkMoveDecisions.alter(state, request, consensus.reachable()));
+    }
+
+    /** See {@link BulkMoveDecisions#move}. */
+    public CompletableFuture<MoveReplicas.Result> moveReplicas(MoveReplicas request) {
+        return decide(state -> BulkMoveDecisions.move(state, request, consensus.reachable()));
     }
 
     /** See {@link ReassignmentDecisions#list}; as far as this broker has heard. */

@@ -49,7 +49,8 @@ final class ReassignmentDecisions {
         return decision(changes, new ReassignPartition.Result());
     }
 
-    private static Placement moved(ClusterImage image, Placement now, List<BrokerId> replicas) {
+    /** Where a partition is once its move to these replicas has begun. */
+    static Placement moved(ClusterImage image, Placement now, List<BrokerId> replicas) {
         AssignmentRules.check(image, replicas);
         List<BrokerId> from = now.isMoving() ? now.from() : now.replicas();
         return sameBrokers(from, replicas)

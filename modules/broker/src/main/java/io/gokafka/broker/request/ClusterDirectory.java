@@ -169,7 +169,12 @@ public final class ClusterDirectory {
             partitions.add(describe(topic, p, reachable, forClient));
         }
         return new Metadata.Topic(
-                topic.name(), topic.id(), topic.replicationFactor(), TopicSetting.limited(topic.configs()), partitions);
+                topic.name(),
+                topic.id(),
+                topic.replicationFactor(),
+                TopicSetting.limited(topic.configs()),
+                partitions,
+                topic.lowestFactor());
     }
 
     private Metadata.Partition describe(

@@ -21,8 +21,9 @@ public final class Commands {
             new CommandSpec("topics list", "", "list the topics"),
             new CommandSpec("topics describe", "NAME", "show a topic's partitions, leaders, offsets and settings"),
             new CommandSpec("topics settings", "NAME", "show all settings of a topic, and where they come from"),
-            new CommandSpec("topics alter", "NAME", "change a topic's settings, and how many partitions it has"),
-            new CommandSpec("topics move", "NAME", "reassign a partition to other brokers, or cancel that"),
+            new CommandSpec("topics alter", "NAME", "change a topic's settings, partitions or replication factor"),
+            new CommandSpec(
+                    "topics move", "[NAME]", "reassign a partition, a topic or a broker's replicas, or cancel that"),
             new CommandSpec("topics moves", "", "list the reassignments in progress"),
             new CommandSpec("topics elect-leaders", "[NAME]", "make preferred replicas leaders, of one topic or all"),
             new CommandSpec("topics recover", "NAME", "unclean election for partitions that have lost most replicas"),

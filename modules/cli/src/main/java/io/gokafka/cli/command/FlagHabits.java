@@ -62,7 +62,7 @@ final class FlagHabits {
             other("consume", "--timeout-ms", "leave it out, as it ends at the last record that there was at the start"),
             new Row(ABOUT_A_TOPIC, "-t --topic --name", new Habit.Argument()),
             same("topics/create", "-p", "--partitions"),
-            same("topics/create", "-r", "--replication-factor"),
+            same("topics/create topics/alter", "-r", "--replication-factor"),
             same("topics/create topics/alter", "-c --set", "--config"),
             same("topics/alter", "-p", "--partitions"),
             same("topics/alter", "--add-config", "--config"),

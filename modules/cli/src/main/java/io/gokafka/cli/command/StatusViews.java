@@ -6,7 +6,6 @@ import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -40,7 +39,7 @@ final class StatusViews {
                         rate(status.rates().bytesIn()),
                         rate(status.rates().bytesOut()),
                         brokers(status.brokers()),
-                        moves(status.moves()),
+                        moves(status),
                         status.attention().isEmpty()
                                 ? "Nothing needs attention."
                                 : "Needs attention:\n- " + String.join("\n- ", status.attention()));
@@ -67,21 +66,19 @@ final class StatusViews {
         return table.render();
     }
 
-    private static String moves(List<DescribeStatus.Move> moves) {
+    private static String moves(DescribeStatus.Result status) {
+        List<DescribeStatus.Move> moves = status.moves();
         Table table = Table.of("MOVING", "TO", "COPIED", "TIME LEFT");
         moves.stream()
                 .limit(MOST_MOVES)
                 .forEach(move -> table.row(
                         move.partition(),
                         TopicViews.joined(move.to()),
-                        Amounts.bytes(move.copied()) + " of " + Amounts.bytes(move.total()),
-                        move.secondsLeft().isEmpty()
-                                ? ""
-                                : Amounts.span(
-                                        Duration.ofSeconds(move.secondsLeft().getAsLong()))));
+                        MoveViews.copied(move),
+                        MoveViews.timeLeft(move)));
         return moves.isEmpty()
                 ? ""
-                : "\n" + table.render()
+                : "\n" + MoveViews.summary(status) + "\n" + table.render()
                         + (moves.size() > MOST_MOVES
                                 ? "and " + (moves.size() - MOST_MOVES) + " more; see 'gokafka topics moves'\n"
                                 : "");

@@ -56,9 +56,16 @@ final class TopicViews {
         topics.forEach(t -> table.row(
                 t.name(),
                 t.partitions().size(),
-                t.replicationFactor(),
+                t.lowestFactor() == 0 ? (Object) t.replicationFactor() : factor(t),
                 t.partitions().stream().filter(p -> p.leader().isEmpty()).count()));
         return table;
+    }
+
+    /** The replication factor, as {@code 3} or {@code 1 to 3 (uneven)}. */
+    static String factor(Metadata.Topic topic) {
+        return topic.lowestFactor() == 0
+                ? Integer.toString(topic.replicationFactor())
+                : topic.lowestFactor() + " to " + topic.replicationFactor() + " (uneven)";
     }
 
     static Table partitions(Whole whole) {
@@ -107,9 +114,11 @@ final class TopicViews {
         json.object()
                 .field("name", topic.name())
                 .field("id", topic.id().toString())
-                .field("replicationFactor", topic.replicationFactor())
-                .name("configs")
-                .object();
+                .field("replicationFactor", topic.replicationFactor());
+        if (topic.lowestFactor() > 0) {
+            json.field("lowestFactor", topic.lowestFactor());
+        }
+        json.name("configs").object();
         new TreeMap<>(topic.configs()).forEach(json::field);
         return json.endObject();
     }

@@ -5,11 +5,14 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.AlterTopicConfig.Operation;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.PlannedMove;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.args.Suggestions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ErrorReport;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.Topics;
@@ -19,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Changes settings of a topic, and how many partitions it has. */
+/** Changes settings of a topic, how many partitions it has, and its replication factor. */
 final class TopicsAlterCommand implements Command {
     @Parameter(
             names = "--config",
@@ -38,6 +41,19 @@ final class TopicsAlterCommand implements Command {
     @Parameter(names = "--partitions", order = 3, placeholder = "N", description = "How many partitions, more than now")
     private @Nullable Integer partitions;
 
+    @Parameter(
+            names = "--replication-factor",
+            order = 4,
+            placeholder = "N",
+            description = "How many replicas each partition has; the cluster chooses the brokers")
+    private @Nullable Integer factor;
+
+    @Parameter(
+            names = "--wait",
+            order = 5,
+            description = "Show the progress until the topic's reassignments have ended")
+    private boolean waits;
+
     @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();
 
@@ -45,24 +61,51 @@ final class TopicsAlterCommand implements Command {
     private final OutputOptions output = new OutputOptions();
 
     @Override
-    public ExitCode run(Invocation invocation) {
+    public ExitCode run(Invocation invocation) throws InterruptedException {
         String name = TopicOptions.name(invocation);
         List<Change> changes = changes();
-        if (changes.isEmpty() && partitions == null) {
-            throw CliException.usage("there is nothing to change; give --config, --delete-config or --partitions");
+        if (changes.isEmpty() && partitions == null && factor == null) {
+            throw CliException.usage(
+                    "there is nothing to change; give --config, --delete-config, --partitions or --replication-factor");
         }
+        if (factor != null && factor < 1) {
+            throw CliException.usage("--replication-factor is 1 or more, not " + factor);
+        }
+        List<PlannedMove> moves = new ArrayList<>();
         try (GokafkaClient client = connection.connect(invocation)) {
             checkDeleted(client.topics(), name);
             if (!changes.isEmpty()) {
                 client.topics().alterSettings(name, changes);
             }
             if (partitions != null) {
-                addPartitions(client.topics(), name, partitions, !changes.isEmpty());
+                int total = partitions;
+                step(
+                        () -> client.topics().addPartitions(name, total),
+                        changes.isEmpty() ? "" : "; the settings are changed, the partitions are not");
+            }
+            if (factor != null) {
+                int wanted = factor;
+                step(
+                        () -> moves.addAll(client.partitions().setReplicationFactor(name, wanted)),
+                        changes.isEmpty() && partitions == null
+                                ? ""
+                                : "; the rest is changed, the replication factor is not");
+            }
+            if (waits) {
+                MoveWait.untilEnded(
+                        client,
+                        invocation.terminal(),
+                        partition -> partition.topic().equals(name));
+                checkFactor(client.topics().describe(name));
             }
         }
         output.showLine(
                 invocation.out(),
-                "altered topic " + name,
+                "altered topic " + name
+                        + (moves.isEmpty() || waits
+                                ? ""
+                                : "; moving " + Amounts.plural(moves.size(), "partition")
+                                        + ", see 'gokafka topics moves'"),
                 json -> json.object().field("altered", name).endObject());
         return ExitCode.OK;
     }
@@ -95,17 +138,27 @@ final class TopicsAlterCommand implements Command {
         }
     }
 
-    /** Settings and partitions are changed one after the other: whoever hears of a failure must know how far it got. */
-    private static void addPartitions(Topics topics, String name, int total, boolean settingsAreChanged) {
+    private void checkFactor(Metadata.Topic topic) {
+        if (factor != null && (topic.replicationFactor() != factor || topic.lowestFactor() > 0)) {
+            throw CliException.failed(
+                    "moves were given up or changed meanwhile: the replication factor is " + TopicViews.factor(topic));
+        }
+    }
+
+    /**
+     * The changes are made one after the other: whoever hears of a failure must know how far the command got.
+     *
+     * @param doneBefore is added to the message of a failure
+     */
+    private static void step(Runnable change, String doneBefore) {
         try {
-            topics.addPartitions(name, total);
+            change.run();
         } catch (RequestException | OperationTimeoutException e) {
-            if (!settingsAreChanged) {
+            if (doneBefore.isEmpty()) {
                 throw e;
             }
             ErrorReport report = ErrorReport.of(e);
-            throw CliException.of(
-                    report.exitCode(), report.message() + "; the settings are changed, the partitions are not", e);
+            throw CliException.of(report.exitCode(), report.message() + doneBefore, e);
         }
     }
 }

@@ -39,6 +39,14 @@ final class TopicsDescribeCommand implements Command {
             }
             output.show(invocation.out(), () -> TopicViews.partitions(whole), json -> TopicViews.json(json, whole));
             warnOfRacks(invocation, topic, new Racks(client.brokers().list()));
+            if (topic.lowestFactor() > 0) {
+                invocation
+                        .terminal()
+                        .err()
+                        .println(
+                                "warning: the partitions have different replication factors; see 'gokafka topics alter "
+                                        + name + " --replication-factor N'");
+            }
         }
         return ExitCode.OK;
     }
@@ -71,7 +79,7 @@ final class TopicsDescribeCommand implements Command {
     private static String heading(TopicViews.Whole whole) {
         Metadata.Topic topic = whole.topic();
         return "Topic:               " + topic.name() + "\nId:                  " + topic.id()
-                + "\nReplication factor:  " + topic.replicationFactor() + "\nSettings:            "
+                + "\nReplication factor:  " + TopicViews.factor(topic) + "\nSettings:            "
                 + (whole.settings().isEmpty()
                         ? "not shown without the right describe-configs"
                         : SettingViews.changed(whole.settings()))

@@ -24,7 +24,7 @@ enum Fault {
     CLOCK_JUMP,
     /** Some brokers are away for up to two hours. */
     LONG_OUTAGE,
-    /** A throttle is changed, and a partition, perhaps of an internal topic, is reassigned. */
+    /** A throttle is changed, and one or many partitions, perhaps of an internal topic, are reassigned. */
     MOVE,
     JOIN,
     REMOVE,

@@ -106,7 +106,11 @@ final class Faults {
             case LONG_OUTAGE -> longOutage(machine);
             case MOVE -> {
                 operator.setAnyThrottle();
-                operator.moveAnyPartition();
+                if (chance.below(4) == 0) {
+                    operator.moveManyPartitions();
+                } else {
+                    operator.moveAnyPartition();
+                }
             }
             case JOIN -> changeMembers(this::join);
             case REMOVE -> changeMembers(() -> remove(machine));

@@ -6,6 +6,7 @@ import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.Request;
@@ -81,6 +82,27 @@ final class Operator {
             }
         } catch (RequestException e) {
             Story.tell(() -> "no move: " + e.getMessage());
+        }
+    }
+
+    /** Asks once for a move of a whole topic to any three brokers, or of all replicas off one broker. The cluster may refuse the moves. */
+    void moveManyPartitions() throws InterruptedException {
+        List<BrokerId> brokers = new ArrayList<>(
+                cluster.machines(Machine.Duty.MEMBER).stream().map(Machine::id).toList());
+        BrokerId source = cluster.any(brokers);
+        while (brokers.size() > REPLICATION_FACTOR) {
+            brokers.remove(cluster.chance().below(brokers.size()));
+        }
+        try {
+            List<Metadata.Topic> topics =
+                    ask(new Metadata(List.of(), true, false)).topics();
+            MoveReplicas request = topics.isEmpty() || cluster.chance().below(2) == 0
+                    ? new MoveReplicas(Optional.empty(), Optional.of(source), List.of(), false)
+                    : new MoveReplicas(Optional.of(cluster.any(topics).name()), Optional.empty(), brokers, false);
+            Story.tell(request::toString);
+            var _ = ask(request);
+        } catch (RequestException e) {
+            Story.tell(() -> "no moves: " + e.getMessage());
         }
     }
 

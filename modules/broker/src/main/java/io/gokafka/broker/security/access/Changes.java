@@ -6,6 +6,7 @@ import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.AlterReplicationFactor;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
@@ -52,6 +53,7 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RemoveBroker;
@@ -122,6 +124,15 @@ public final class Changes {
             case ReassignPartition r ->
                 Stream.of(r.topic() + "-" + r.partition()
                         + r.replicas().map(replicas -> " to " + replicas).orElse(" stays"));
+            case AlterReplicationFactor r ->
+                Stream.of(trial(r.validateOnly()) + "topic '" + cut(r.topic(), 255) + "': replication factor "
+                        + r.replicationFactor());
+            case MoveReplicas r ->
+                Stream.of(trial(r.validateOnly()) + "move "
+                        + r.topic()
+                                .map(name -> "topic '" + cut(name, 255) + "'")
+                                .orElse("all topics")
+                        + r.from().map(id -> " from " + id).orElse("") + (r.to().isEmpty() ? "" : " to " + r.to()));
             case RemoveBroker r -> Stream.of((r.cancel() ? "keep " : "remove ") + r.id());
             case JoinCluster r ->
                 Stream.of("broker " + r.id() + " at " + new TreeMap<>(r.endpoints())

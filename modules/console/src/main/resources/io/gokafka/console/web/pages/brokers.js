@@ -8,8 +8,10 @@ import { Badge, Loaded, Section, Title } from '../ui.js';
 
 export const Brokers = () => html`
   <${Title} text="Brokers" />
-  <${Loaded} state=${useApi('overview')}>${({ brokers }) => html`<${BrokerTable} brokers=${brokers} />`}<//>
-  <${Moves} />`;
+  <${Loaded} state=${useApi('overview')}>${overview => html`
+    <${BrokerTable} brokers=${overview.brokers} />
+    <${Moves} ...${overview} />`}
+  <//>`;
 
 export function Broker({ name }) {
   const broker = useApi('overview').data?.brokers.find(each => each.info.id === name);
@@ -81,8 +83,12 @@ const GiveUp = ({ partition }) => html`
     <//>
   </div>`;
 
-export const Moves = () => html`
+const MovesLeft = ({ bytesLeftToMove, secondsLeftToMove }) => bytesLeftToMove > 0 && html`
+  <p class="quiet">${bytes(bytesLeftToMove)} left to copy${secondsLeftToMove > 0 && `, in about ${span(secondsLeftToMove)}`}.</p>`;
+
+export const Moves = overview => html`
   <${Section} title="Moves">
+    <${MovesLeft} ...${overview} />
     <${List} label="Moves" from="moves" id=${move => partitionName(move.partition)}
       empty="No partition is being moved. To move one, open its broker or its topic." columns=${[
       ['Partition', move => partitionName(move.partition)],

@@ -12,7 +12,7 @@ export function Overview() {
     <${Loaded} state=${state}>${data => html`<${Cluster} ...${data} />`}<//>`;
 }
 
-function Cluster({ attention, brokers, counts, history, moving }) {
+function Cluster({ attention, brokers, counts, history, moving, ...rest }) {
   const up = brokers.filter(broker => broker.info.alive).length;
   return html`
     ${attention.length ? html`
@@ -34,5 +34,5 @@ function Cluster({ attention, brokers, counts, history, moving }) {
       <${Chart} title="Bytes out" points=${history.bytesOut} format=${byteRate} />
     </div>
     <${Section} title="Brokers"><${BrokerTable} brokers=${brokers} /><//>
-    ${moving > 0 && html`<${Moves} />`}`;
+    ${moving > 0 && html`<${Moves} ...${rest} />`}`;
 }

@@ -11,9 +11,10 @@ import { Messages, Write } from './messages.js';
 
 const SORTS = { name: 'Name', in: 'Records in', out: 'Bytes out', bytes: 'Size', records: 'Records', lag: 'Lag', partitions: 'Partitions' };
 
-const Health = ({ withoutLeader, underReplicated }) => html`
+const Health = ({ withoutLeader, underReplicated, lowestFactor, replicationFactor }) => html`
   ${withoutLeader > 0 && html`<${Badge} kind="bad">${count(withoutLeader)} without a leader<//>`}
-  ${underReplicated > 0 && html`<${Badge} kind="warn">${count(underReplicated)} missing a replica<//>`}`;
+  ${underReplicated > 0 && html`<${Badge} kind="warn">${count(underReplicated)} missing a replica<//>`}
+  ${lowestFactor > 0 && html`<${Badge} kind="warn">uneven: ${lowestFactor} to ${replicationFactor} replicas<//>`}`;
 
 export const Topics = () => html`
   <${Title} text="Topics"><${Create} /><//>

@@ -2,6 +2,7 @@ package io.gokafka.transport.grpc.codec;
 
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.AlterReplicationFactor;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.CommitOffsets;
@@ -18,6 +19,7 @@ import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
@@ -30,6 +32,7 @@ final class CallRules {
     private static final Set<Class<?>> REPEATABLE = Set.of(
             AlterLogLevels.class,
             AlterQuotas.class,
+            AlterReplicationFactor.class,
             AlterThrottle.class,
             CheckAccess.class,
             CommitOffsets.class,
@@ -44,6 +47,7 @@ final class CallRules {
             JoinCluster.class,
             JoinTransaction.class,
             Metadata.class,
+            MoveReplicas.class,
             ReportLeaders.class,
             WriteMarkers.class);
 

@@ -18,6 +18,7 @@ import io.gokafka.broker.feature.management.survey.Survey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The overview, the replicas of a broker, and moves. */
 final class BrokerCalls {
@@ -29,6 +30,8 @@ final class BrokerCalls {
             List<String> attention,
             DescribeStatus.Counts counts,
             int moving,
+            long bytesLeftToMove,
+            OptionalLong secondsLeftToMove,
             DescribeUsage.Traffic rates,
             List<DescribeStatus.Broker> brokers,
             Map<String, List<History.Point>> history) {}
@@ -44,6 +47,8 @@ final class BrokerCalls {
                 status.attention(),
                 status.counts(),
                 status.moves().size(),
+                status.bytesLeftToMove(),
+                status.secondsLeftToMove(),
                 status.rates(),
                 status.brokers(),
                 call.backend().surveyor().history().rates());

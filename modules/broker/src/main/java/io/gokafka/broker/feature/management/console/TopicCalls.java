@@ -27,11 +27,12 @@ import java.util.stream.Stream;
 
 /** Topics. Which ones there are is of now; their figures are those of the last survey. */
 final class TopicCalls {
-    /** {@code bytes} are those of one replica, and {@code lag} is that of the slowest group. */
+    /** {@code bytes} are those of one replica, and {@code lag} is that of the slowest group. {@code lowestFactor} is 0 unless partitions differ. */
     private record Row(
             String name,
             int partitions,
             int replicationFactor,
+            int lowestFactor,
             long withoutLeader,
             long underReplicated,
             long records,
@@ -79,7 +80,7 @@ final class TopicCalls {
     private static Stream<Row> rows(Call call, Stream<ClusterImage.Topic> topics) throws InterruptedException {
         Survey survey = call.survey();
         Map<String, LongSummaryStatistics> lags = call.compute(() -> lagsByTopic(call, survey));
-        TopicFigures none = new TopicFigures("", List.of(), DescribeUsage.Traffic.NONE);
+        TopicFigures none = new TopicFigures("", List.of(), DescribeUsage.Traffic.NONE, false);
         LongSummaryStatistics unread = new LongSummaryStatistics();
         return topics.map(topic ->
                 row(topic, survey.topics().getOrDefault(topic.name(), none), lags.getOrDefault(topic.name(), unread)));
@@ -100,6 +101,7 @@ final class TopicCalls {
                 topic.name(),
                 topic.partitionCount(),
                 topic.replicationFactor(),
+                topic.lowestFactor(),
                 figures.sum(each -> each.state().leader().isEmpty() ? 1 : 0),
                 figures.sum(each -> each.isUnderReplicated() ? 1 : 0),
                 figures.sum(each -> Math.max(0, each.end() - each.start())),

@@ -108,6 +108,12 @@ public record MetricsPage(
                 .add(status.counts().underReplicated());
         out.gauge("gokafka_cluster_partitions_moving", "Partitions that are being moved.")
                 .add(status.moves().size());
+        out.gauge("gokafka_cluster_move_left_bytes", "Bytes that all moves still have to copy.")
+                .add(status.bytesLeftToMove());
+        out.gauge("gokafka_cluster_topics_uneven", "Topics whose partitions have different replication factors.")
+                .add(survey.topics().values().stream()
+                        .filter(TopicFigures::isUneven)
+                        .count());
         status.brokers().stream()
                 .filter(broker -> broker.info().id().equals(self))
                 .forEach(own -> {

@@ -9,6 +9,7 @@ import io.gokafka.api.request.Metadata;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -33,6 +34,7 @@ final class Attention {
         attention.outages();
         attention.brokers();
         attention.racks();
+        attention.moves();
         return attention.found;
     }
 
@@ -89,6 +91,28 @@ final class Attention {
                 each -> racks.problem(each.state().replicas()).isPresent(),
                 "in fewer racks than possible",
                 "Move a replica by 'gokafka topics move'.");
+    }
+
+    private void moves() {
+        Set<BrokerId> down = readings.cluster().brokers().stream()
+                .filter(broker -> !broker.alive())
+                .map(BrokerInfo::id)
+                .collect(Collectors.toSet());
+        Set<String> waiting = readings.moves().stream()
+                .filter(move -> move.adding().stream().anyMatch(down::contains))
+                .map(move -> move.topic() + "-" + move.partition())
+                .collect(Collectors.toSet());
+        partitions(
+                each -> !waiting.isEmpty() && waiting.contains(each.name()),
+                "on the way to a broker that is down",
+                "Start that broker, or cancel the move by 'gokafka topics move'.");
+        Map<String, Integer> uneven = readings.cluster().topics().stream()
+                .filter(topic -> topic.lowestFactor() > 0)
+                .collect(Collectors.toMap(Metadata.Topic::name, Metadata.Topic::replicationFactor));
+        partitions(
+                each -> each.state().replicas().size() < uneven.getOrDefault(each.topic(), 0),
+                "with a lower replication factor than others of the same topic",
+                "Make the topic even by 'gokafka topics alter NAME --replication-factor N'.");
     }
 
     private void partitions(Predicate<PartitionFigures> affected, String what, String advice) {

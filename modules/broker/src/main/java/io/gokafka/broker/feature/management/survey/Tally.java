@@ -7,7 +7,6 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.DescribeUsage.Traffic;
-import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,9 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Makes a survey from readings and from those before them. Pure; for one use. */
@@ -77,7 +74,11 @@ final class Tally {
                             topic.name(), each, new ArrayList<>(each.replicas().size()))));
             topics.put(
                     topic.name(),
-                    new TopicFigures(topic.name(), partitions, topicRates.getOrDefault(topic.name(), Traffic.NONE)));
+                    new TopicFigures(
+                            topic.name(),
+                            partitions,
+                            topicRates.getOrDefault(topic.name(), Traffic.NONE),
+                            topic.lowestFactor() > 0));
         }
         now.usage()
                 .forEach((broker, usage) -> usage.logs()
@@ -106,7 +107,7 @@ final class Tally {
                         .toList(),
                 counts,
                 brokerRates.values().stream().reduce(Traffic.NONE, Traffic::plus),
-                now.moves().stream().map(move -> move(move, before)).toList(),
+                MoveEstimates.of(now, this::partition, before),
                 Attention.of(now, all));
     }
 
@@ -122,29 +123,6 @@ final class Tally {
                         .sum(),
                 told.map(DescribeUsage.Result::disk).orElse(new DescribeUsage.Disk(0, 0, 0)),
                 brokerRates.getOrDefault(broker.id(), Traffic.NONE));
-    }
-
-    /** The estimate goes by how fast the gap closes, as the partition may grow meanwhile. */
-    private DescribeStatus.Move move(ListReassignments.Reassignment move, Survey before) {
-        TopicPartition name = new TopicPartition(move.topic(), move.partition());
-        Function<PartitionFigures, Long> gap = figures -> move.adding().stream()
-                .mapToLong(id -> figures.bytes() - figures.bytesOn(id))
-                .sum();
-        long total = partition(name).map(PartitionFigures::bytes).orElse(0L)
-                * move.adding().size();
-        long left = partition(name).map(gap).orElse(0L);
-        long closed = before.partition(move.topic(), move.partition()).map(gap).orElse(0L) - left;
-        double seconds = (now.time() - before.time()) / 1e3;
-        return new DescribeStatus.Move(
-                name,
-                move.replicas().stream()
-                        .filter(id -> !move.removing().contains(id))
-                        .toList(),
-                total - left,
-                total,
-                closed > 0 && seconds > 0
-                        ? OptionalLong.of(Math.round(left * seconds / closed))
-                        : OptionalLong.empty());
     }
 
     private static <T> int count(Collection<T> all, Predicate<T> counts) {

@@ -10,8 +10,10 @@ import java.util.function.ToLongFunction;
  *
  * @param partitions in the order of their numbers
  * @param rates in a second, on all brokers together
+ * @param isUneven whether its partitions have different replication factors
  */
-public record TopicFigures(String name, List<PartitionFigures> partitions, DescribeUsage.Traffic rates) {
+public record TopicFigures(
+        String name, List<PartitionFigures> partitions, DescribeUsage.Traffic rates, boolean isUneven) {
     /** The sum of a figure over its partitions. */
     public long sum(ToLongFunction<PartitionFigures> figure) {
         long sum = 0;

@@ -1,0 +1,18 @@
+package io.gokafka.api.request;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import java.util.List;
+
+/**
+ * A move that the cluster has chosen for a partition.
+ *
+ * @param from the replicas that the partition has, or is on its way to
+ * @param to the replicas that it shall have, the preferred leader first
+ */
+public record PlannedMove(TopicPartition partition, List<BrokerId> from, List<BrokerId> to) {
+    public PlannedMove {
+        from = List.copyOf(from);
+        to = List.copyOf(to);
+    }
+}

@@ -1,0 +1,137 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AlterReplicationFactor;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.MoveReplicas;
+import io.gokafka.api.request.PlannedMove;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.metadata.ClusterImage.Placement;
+import io.gokafka.broker.metadata.ClusterImage.Topic;
+import io.gokafka.broker.metadata.ClusterRecord.ReplicasMoved;
+import io.gokafka.broker.state.Decision;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Moves of many partitions by one request: a new replication factor, a whole topic, a whole broker. All moves begin, or none. Pure. */
+final class BulkMoveDecisions {
+    private final ClusterImage image;
+    private final Map<BrokerId, Integer> replicaCounts;
+    private final List<ClusterRecord> records = new ArrayList<>();
+    private final List<PlannedMove> moves = new ArrayList<>();
+
+    private BulkMoveDecisions(ClusterImage image) {
+        this.image = image;
+        this.replicaCounts = TopicLayout.countReplicas(image);
+    }
+
+    /** Adds or removes replicas, and copies no more logs than that needs. */
+    static Decision<AlterReplicationFactor.Result> alter(
+            ClusterState state, AlterReplicationFactor request, Set<BrokerId> reachable) {
+        ClusterImage image = state.view();
+        Topic topic = TopicDecisions.known(image, request.topic());
+        int factor = request.replicationFactor();
+        if (factor < 1) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REPLICATION_FACTOR, "a replication factor is 1 or more, not " + factor);
+        }
+        List<BrokerId> candidates = ClusterDecisions.candidates(image, reachable);
+        BulkMoveDecisions plan = new BulkMoveDecisions(image);
+        TopicLayout layout = new TopicLayout(image, topic, candidates, plan.replicaCounts);
+        for (int p = 0; p < topic.partitionCount(); p++) {
+            layout.shrink(p, factor, reachable);
+            if (!layout.grow(p, factor)) {
+                throw new RequestException(
+                        ErrorCode.INVALID_REPLICATION_FACTOR,
+                        "replication factor " + factor + " needs " + factor + " brokers, but only " + candidates.size()
+                                + " can take replicas now: start or add brokers, or choose a lower factor");
+            }
+        }
+        layout.evenOut(false);
+        layout.chooseLeaders(false);
+        for (int p = 0; p < topic.partitionCount(); p++) {
+            plan.place(topic, p, layout.replicas(p));
+        }
+        return ClusterDecisions.decision(
+                request.validateOnly() ? List.of() : plan.records, new AlterReplicationFactor.Result(plan.moves));
+    }
+
+    /** Moves a whole topic, or the replicas of a broker. */
+    static Decision<MoveReplicas.Result> move(ClusterState state, MoveReplicas request, Set<BrokerId> reachable) {
+        ClusterImage image = state.view();
+        check(image, request);
+        List<BrokerId> candidates = request.to().isEmpty()
+                ? ClusterDecisions.candidates(image, reachable).stream()
+                        .filter(broker -> request.from().filter(broker::equals).isEmpty())
+                        .toList()
+                : request.to();
+        Collection<Topic> topics = request.topic().isPresent()
+                ? List.of(TopicDecisions.known(image, request.topic().get()))
+                : image.topics().values();
+        BulkMoveDecisions plan = new BulkMoveDecisions(image);
+        topics.forEach(topic -> plan.moveTopic(topic, request, candidates));
+        return ClusterDecisions.decision(
+                request.validateOnly() ? List.of() : plan.records, new MoveReplicas.Result(plan.moves));
+    }
+
+    private static void check(ClusterImage image, MoveReplicas request) {
+        if (request.from().isEmpty()
+                && (request.topic().isEmpty() || request.to().isEmpty())) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    "name a broker to move replicas from, or a topic and the brokers to move it to");
+        }
+        if (!request.to().isEmpty()) {
+            AssignmentRules.check(image, request.to());
+        }
+        request.from().ifPresent(from -> {
+            if (image.broker(from).isEmpty()) {
+                throw new RequestException(
+                        ErrorCode.UNKNOWN_BROKER, "there is no broker '" + from + "': gokafka brokers list shows all");
+            }
+            if (request.to().contains(from)) {
+                throw AssignmentRules.refused("broker '" + from + "' cannot both give its replicas away and get them");
+            }
+        });
+    }
+
+    private void moveTopic(Topic topic, MoveReplicas request, List<BrokerId> candidates) {
+        boolean isWhole = request.from().isEmpty();
+        TopicLayout layout = new TopicLayout(image, topic, candidates, replicaCounts);
+        layout.removeAll(broker -> request.from().map(broker::equals).orElseGet(() -> !candidates.contains(broker)));
+        for (int p = 0; p < topic.partitionCount(); p++) {
+            int count = topic.replicas(p).size();
+            if (!layout.grow(p, count)) {
+                throw AssignmentRules.refused(
+                        "partition " + topic.name() + "-" + p + " has " + count
+                                + " replicas, but only " + layout.replicas(p).size()
+                                + " brokers are left for it: name or start more"
+                                + " brokers, or first lower the replication factor by 'gokafka topics alter'; nothing was changed");
+            }
+        }
+        layout.evenOut(isWhole);
+        layout.chooseLeaders(isWhole);
+        for (int p = 0; p < topic.partitionCount(); p++) {
+            if (!layout.replicas(p).equals(topic.replicas(p))) {
+                place(topic, p, layout.replicas(p));
+            }
+        }
+    }
+
+    /** The same replicas can need a record too: a partition that has waited for more brokers waits no more. */
+    private void place(Topic topic, int partition, List<BrokerId> replicas) {
+        Placement now = topic.placements().get(partition);
+        boolean stays = replicas.equals(now.replicas());
+        Placement then = stays && now.isMoving() ? now : ReassignmentDecisions.moved(image, now, replicas);
+        if (!then.equals(now)) {
+            records.add(new ReplicasMoved(topic.id(), partition, then.replicas(), then.factor(), then.from()));
+        }
+        if (!stays) {
+            moves.add(new PlannedMove(new TopicPartition(topic.name(), partition), now.replicas(), replicas));
+        }
+    }
+}

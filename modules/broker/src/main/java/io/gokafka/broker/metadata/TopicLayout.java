@@ -1,0 +1,211 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.broker.metadata.ClusterImage.Placement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The replicas of one topic, while new ones are chosen for many of its partitions. Racks count first, then the topic's replicas on each broker,
+ * then all replicas on each broker. The same image and the same calls give the same layout.
+ *
+ * <p>Threading: for one thread.
+ */
+final class TopicLayout {
+    private final ClusterImage image;
+    private final List<Placement> before;
+    private final List<BrokerId> candidates;
+    private final List<List<BrokerId>> replicas = new ArrayList<>();
+    private final Map<BrokerId, Integer> ofTopic = new HashMap<>();
+    private final Map<BrokerId, Integer> ofAllTopics;
+
+    /**
+     * @param candidates the brokers that may get replicas
+     * @param ofAllTopics how many replicas each broker has; is kept up to date, for the next topic
+     */
+    TopicLayout(
+            ClusterImage image,
+            ClusterImage.Topic topic,
+            List<BrokerId> candidates,
+            Map<BrokerId, Integer> ofAllTopics) {
+        this.image = image;
+        this.before = topic.placements();
+        this.candidates = candidates;
+        this.ofAllTopics = ofAllTopics;
+        for (Placement each : before) {
+            replicas.add(new ArrayList<>(each.replicas()));
+            each.replicas().forEach(broker -> ofTopic.merge(broker, 1, Integer::sum));
+        }
+    }
+
+    /** How many replicas each broker has. */
+    static Map<BrokerId, Integer> countReplicas(ClusterImage image) {
+        Map<BrokerId, Integer> counts = new HashMap<>();
+        for (ClusterImage.Topic topic : image.topics().values()) {
+            topic.placements()
+                    .forEach(each -> each.replicas().forEach(broker -> counts.merge(broker, 1, Integer::sum)));
+        }
+        return counts;
+    }
+
+    /** The replicas of a partition now, the preferred leader first. */
+    List<BrokerId> replicas(int partition) {
+        return List.copyOf(replicas.get(partition));
+    }
+
+    /** Takes the replicas of all partitions off some brokers. */
+    void removeAll(Predicate<BrokerId> leaves) {
+        for (List<BrokerId> each : replicas) {
+            List.copyOf(each).stream().filter(leaves).forEach(broker -> remove(each, broker));
+        }
+    }
+
+    /** Adds replicas until a partition has so many; false when there are too few candidates. */
+    boolean grow(int partition, int count) {
+        List<BrokerId> present = replicas.get(partition);
+        while (present.size() < count) {
+            Optional<BrokerId> best = candidates.stream()
+                    .filter(broker -> !present.contains(broker))
+                    .min(Comparator.<BrokerId>comparingLong(broker -> rackMates(broker, present))
+                            .thenComparing(byLoad()));
+            if (best.isEmpty()) {
+                return false;
+            }
+            add(present, best.get());
+        }
+        return true;
+    }
+
+    /** Removes replicas until a partition has so many: first those that are down, or are still being copied. The preferred leader goes last. */
+    void shrink(int partition, int count, Set<BrokerId> reachable) {
+        List<BrokerId> present = replicas.get(partition);
+        Placement old = before.get(partition);
+        while (present.size() > count) {
+            BrokerId worst = present.stream()
+                    .max(Comparator.<BrokerId, Boolean>comparing(broker -> !reachable.contains(broker))
+                            .thenComparing(
+                                    broker -> old.isMoving() && !old.from().contains(broker))
+                            .thenComparingLong(broker -> rackMates(broker, present))
+                            .thenComparing(broker -> !broker.equals(present.getFirst()))
+                            .thenComparing(byLoad()))
+                    .orElseThrow();
+            remove(present, worst);
+        }
+    }
+
+    /**
+     * Exchanges replicas between candidates until no exchange makes the topic more even. No partition ends up in fewer racks.
+     *
+     * @param mayCopyMore whether an exchange may cost another copy of a log, or a partition's preferred leader
+     */
+    void evenOut(boolean mayCopyMore) {
+        boolean hasChanged = true;
+        while (hasChanged) {
+            hasChanged = false;
+            for (int p = 0; p < replicas.size(); p++) {
+                for (BrokerId over : replicas(p)) {
+                    hasChanged |= exchange(p, over, mayCopyMore);
+                }
+            }
+        }
+    }
+
+    private boolean exchange(int partition, BrokerId over, boolean mayCopyMore) {
+        List<BrokerId> present = replicas.get(partition);
+        Placement old = before.get(partition);
+        List<BrokerId> filled = old.isMoving() ? old.from() : old.replicas();
+        List<BrokerId> others =
+                present.stream().filter(broker -> !broker.equals(over)).toList();
+        boolean isNew = !old.replicas().contains(over);
+        boolean isFollower = !over.equals(old.replicas().getFirst());
+        Optional<BrokerId> under = candidates.stream()
+                .filter(broker -> !present.contains(broker) && topicCount(broker) + 1 < topicCount(over))
+                .filter(broker -> mayCopyMore
+                        || isNew
+                        || (isFollower && old.replicas().contains(broker) && filled.contains(broker)))
+                .filter(broker -> rackMates(broker, others) <= rackMates(over, others))
+                .min(byLoad());
+        under.ifPresent(broker -> {
+            remove(present, over);
+            add(present, broker);
+        });
+        return under.isPresent();
+    }
+
+    /**
+     * Each partition whose preferred leader is gone gets the replica that leads the fewest of the topic's partitions.
+     *
+     * @param ofAllPartitions whether other partitions change their preferred leaders too, where that makes the topic more even
+     */
+    void chooseLeaders(boolean ofAllPartitions) {
+        Map<BrokerId, Integer> led = new HashMap<>();
+        List<List<BrokerId>> open = new ArrayList<>();
+        for (int p = 0; p < replicas.size(); p++) {
+            List<BrokerId> each = replicas.get(p);
+            if (each.getFirst().equals(before.get(p).replicas().getFirst())) {
+                led.merge(each.getFirst(), 1, Integer::sum);
+            } else {
+                open.add(each);
+            }
+        }
+        open.forEach(each -> lead(each, led));
+        boolean hasChanged = ofAllPartitions;
+        while (hasChanged) {
+            hasChanged = false;
+            for (List<BrokerId> each : replicas) {
+                BrokerId leader = each.getFirst();
+                led.merge(leader, -1, Integer::sum);
+                lead(each, led);
+                hasChanged |= !each.getFirst().equals(leader);
+            }
+        }
+    }
+
+    /** Among equals the first replica stays the first. */
+    private static void lead(List<BrokerId> partition, Map<BrokerId, Integer> led) {
+        BrokerId leader = partition.stream()
+                .min(Comparator.comparingInt(broker -> led.getOrDefault(broker, 0)))
+                .orElseThrow();
+        partition.remove(leader);
+        partition.addFirst(leader);
+        led.merge(leader, 1, Integer::sum);
+    }
+
+    private Comparator<BrokerId> byLoad() {
+        return Comparator.comparingInt(this::topicCount)
+                .thenComparingInt(broker -> ofAllTopics.getOrDefault(broker, 0));
+    }
+
+    private int topicCount(BrokerId broker) {
+        return ofTopic.getOrDefault(broker, 0);
+    }
+
+    /** How many of the other replicas are in a broker's rack. A broker without a rack is alone. */
+    private long rackMates(BrokerId broker, List<BrokerId> partition) {
+        Optional<String> rack = image.rack(broker);
+        return rack.isEmpty()
+                ? 0
+                : partition.stream()
+                        .filter(other ->
+                                !other.equals(broker) && image.rack(other).equals(rack))
+                        .count();
+    }
+
+    private void add(List<BrokerId> partition, BrokerId broker) {
+        partition.add(broker);
+        ofTopic.merge(broker, 1, Integer::sum);
+        ofAllTopics.merge(broker, 1, Integer::sum);
+    }
+
+    private void remove(List<BrokerId> partition, BrokerId broker) {
+        partition.remove(broker);
+        ofTopic.merge(broker, -1, Integer::sum);
+        ofAllTopics.merge(broker, -1, Integer::sum);
+    }
+}
