@@ -9,6 +9,7 @@ import io.gokafka.cli.command.CommonOptions;
 import io.gokafka.cli.command.Connector;
 import io.gokafka.cli.command.Help;
 import io.gokafka.cli.command.Invocation;
+import io.gokafka.cli.command.MajorityHint;
 import io.gokafka.cli.error.ErrorReport;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.BrokenPipeException;
@@ -21,12 +22,12 @@ import java.util.function.Supplier;
 /** Picks the command, sets its fields, runs it, and says what went wrong. For one command line. */
 final class CommandLine {
     private final Terminal terminal;
-    private final Connector connector;
+    private final MajorityHint connector;
     private final CommonOptions common = new CommonOptions();
 
     CommandLine(Terminal terminal, Connector connector) {
         this.terminal = terminal;
-        this.connector = connector;
+        this.connector = new MajorityHint(connector);
     }
 
     /** Runs what the words say, which may themselves be refused. */
@@ -91,6 +92,9 @@ final class CommandLine {
         flushQuietly();
         ErrorReport report = ErrorReport.of(e);
         terminal.err().println("gokafka: " + Texts.printable(report.message()));
+        if (report.exitCode() == ExitCode.UNREACHABLE) {
+            connector.after(report.message()).ifPresent(hint -> terminal.err().println("gokafka: " + hint));
+        }
         if (common.debug() || terminal.variable("GOKAFKA_DEBUG").isPresent() || report.isDefect()) {
             e.printStackTrace(terminal.err());
         }

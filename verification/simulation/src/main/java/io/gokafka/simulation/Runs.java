@@ -44,6 +44,11 @@ public interface Runs {
         return loaded("ClusterRun");
     }
 
+    /** Whole brokers that lose their majority, and are recovered. */
+    static Runs ofRecoveries() {
+        return loaded("RecoveryRun");
+    }
+
     private static Runs loaded(String simpleName) {
         ClassLoader loader = new SimulationLoader(
                 Set.of(Runs.class.getName(), Simulation.Result.class.getName(), Violation.class.getName()));

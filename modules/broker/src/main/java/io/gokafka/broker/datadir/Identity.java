@@ -9,7 +9,7 @@ import java.util.UUID;
 /**
  * What a broker must know before it can talk to its cluster.
  *
- * @param clusterId the cluster
+ * @param clusterId the cluster, with the suffix of its last recovery ({@link ClusterGeneration})
  * @param broker its own name
  * @param directory identifies its data directory
  * @param storage the storage plugin that wrote the data
@@ -63,6 +63,11 @@ public record Identity(
     /** The same of a broker that is a member, beside these peers, while the metadata has these voters. */
     public Identity asMember(Map<BrokerId, HostPort> newPeers, List<BrokerId> voters) {
         return new Identity(clusterId, broker, directory, storage, storageFolder, voters, newPeers, true);
+    }
+
+    /** The same under another cluster id, after a recovery. */
+    public Identity inCluster(String newId) {
+        return new Identity(newId, broker, directory, storage, storageFolder, metadataVoters, peers, begun);
     }
 
     /** The same with the data of another storage, in another folder. */

@@ -13,6 +13,7 @@ import io.gokafka.broker.config.IntegrityKeys;
 import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
+import io.gokafka.broker.datadir.LostBrokers;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
@@ -44,6 +45,7 @@ import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.request.ConfigDescription;
 import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.request.LostBrokerRequests;
 import io.gokafka.broker.request.RequestHandlers;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
@@ -57,6 +59,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -137,7 +141,14 @@ final class BrokerCore implements AutoCloseable {
         openMetadata(directory, running);
         parts.add(
                 "member contacts",
-                new MemberContacts(cluster, metadata, answers, peers.transport(), connections, config.joinAddresses()));
+                new MemberContacts(
+                        cluster,
+                        metadata,
+                        answers,
+                        peers.transport(),
+                        connections,
+                        config.joinAddresses(),
+                        watchLostBrokers(directory)));
         ThrottleUpdates.start(
                 config.id(), metadata, consensus, plugins.settings().get(LimitKeys.MOVE_RATE));
 
@@ -150,6 +161,7 @@ final class BrokerCore implements AutoCloseable {
                 plugins.names());
         FeatureContext installed = new FeatureContext(kernel);
         features.install(installed);
+        LostBrokerRequests.refuse(kernel);
 
         PartitionHost host =
                 openPartitions(kernel, installed.find(TransactionCheck.class).orElse(TransactionCheck.NONE));
@@ -239,6 +251,10 @@ final class BrokerCore implements AutoCloseable {
             KernelServices kernel,
             StatusView status,
             RunningBroker running) {
+        RecoveryFence fence = parts.add(
+                "recovery fence",
+                new RecoveryFence(
+                        directory, metadata, consensus, peers.transport(), new Inquiry(connections), running::refuse));
         Membership membership = parts.add(
                 "membership",
                 new Membership(
@@ -255,12 +271,29 @@ final class BrokerCore implements AutoCloseable {
         var _ = membership.registered().whenComplete((done, fault) -> {
             if (fault != null) {
                 running.fail(fault);
-            } else {
+            } else if (fence.allowsService()) {
                 router.open(kernel.failures());
                 status.set(new Readiness.Ready());
                 running.ready().complete(null);
             }
         });
+    }
+
+    /** Returns where the brokers were that a recovery left out. */
+    private Supplier<Map<BrokerId, HostPort>> watchLostBrokers(DataDirectory directory) {
+        Optional<LostBrokers> lost = LostBrokers.read(directory.path());
+        if (lost.isEmpty()) {
+            return Map::of;
+        }
+        LostBrokerWatch watch = new LostBrokerWatch(
+                lost.get(),
+                identity.clusterId(),
+                metadata::image,
+                peers.transport(),
+                new Inquiry(connections),
+                InstantSource.system());
+        parts.add("lost brokers", Worker.start("lost-brokers", LostBrokerWatch.INTERVAL, watch::look));
+        return watch::addresses;
     }
 
     /** Only a start sets a storage aside, before this. */

@@ -21,6 +21,7 @@ import io.gokafka.api.transport.TransportProvider;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.LoadedConfig;
+import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.FoundersFile;
 import io.gokafka.broker.datadir.Identity;
@@ -95,6 +96,7 @@ public final class BrokerStartup {
     private RunningBroker start() throws InterruptedException {
         BrokerId self = config.id();
         DataDirectory directory = parts.add("data directory", DataDirectory.open(config.dataDirectory(), self));
+        RecoveryFence.checkStart(directory);
         StatusView status = new StatusView(self);
         BrokerSecurity security =
                 parts.add("security", new BrokerSecurity(plugins.settings(), router::isOpen, InstantSource.system()));
@@ -186,7 +188,9 @@ public final class BrokerStartup {
                         + known.storage() + ", not " + storage + ": set storage=" + known.storage()
                         + ", use another --data-dir, or convert it by 'gokafka storage convert'");
             }
-            if (known.peers().size() < 2) {
+            // The join addresses of a survivor are those of lost brokers, whatever runs there now.
+            if (known.peers().size() < 2
+                    && !ClusterGeneration.of(known.clusterId()).isRecovered()) {
                 new ClusterCheck(plugins.betweenBrokers().name(), connections, tls)
                         .check(known, config.dataDirectory(), config.joinAddresses());
             }

@@ -6,6 +6,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.request.ContactBroker;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.thread.Worker;
@@ -13,9 +14,11 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Calls at the addresses of the members that this broker misses ({@link ContactBroker}). While the metadata has no leader, this broker may
@@ -40,6 +43,7 @@ final class MemberContacts implements AutoCloseable {
     private final String transport;
     private final ClientTransport connections;
     private final List<HostPort> joinAddresses;
+    private final Supplier<Map<BrokerId, HostPort>> lost;
     private final BrokerId self;
     private final String clusterId;
     private final Set<HostPort> calling = ConcurrentHashMap.newKeySet();
@@ -47,13 +51,16 @@ final class MemberContacts implements AutoCloseable {
     private final Worker worker;
     private int leaderlessPasses;
 
+    /** @param lost the brokers that a recovery left out; they are called too, so that none founds a cluster on an empty disk */
     MemberContacts(
             ClusterDirectory cluster,
             ClusterMetadata metadata,
             PeerAnswers own,
             String transport,
             ClientTransport connections,
-            List<HostPort> joinAddresses) {
+            List<HostPort> joinAddresses,
+            Supplier<Map<BrokerId, HostPort>> lost) {
+        this.lost = lost;
         this.cluster = cluster;
         this.metadata = metadata;
         this.own = own;
@@ -74,6 +81,7 @@ final class MemberContacts implements AutoCloseable {
                 member.endpoint(transport).ifPresent(address -> call(address, member.id(), members));
             }
         }
+        lost.get().forEach((broker, address) -> call(address, broker, members));
         if (callsAll && members.isEmpty()) {
             joinAddresses.forEach(address -> call(address, self, List.of()));
         }
@@ -104,7 +112,11 @@ final class MemberContacts implements AutoCloseable {
         if (answer.clusterId().equals(Optional.of(clusterId))) {
             foreign.remove(address);
             own.heardOfFenced(answer.fenced());
-        } else if (answer.clusterId().isPresent() && !expected.equals(self) && foreign.add(address)) {
+        } else if (answer.clusterId().isPresent()
+                && !ClusterGeneration.isRecoveryBetween(
+                        clusterId, answer.clusterId().get()) // see RecoveryFence
+                && !expected.equals(self)
+                && foreign.add(address)) {
             LOG.log(
                     Level.WARNING,
                     "{0} is the address of the member {1}, but the broker there belongs to cluster {2}. If that broker"

@@ -6,6 +6,7 @@ import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.DescribeFounding.Founder;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.request.RequestRouter;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -122,7 +123,9 @@ final class PeerAnswers {
         if (clusterId.isEmpty()) {
             invitation = Optional.of(request);
             freeToken = Optional.empty();
-        } else if (!clusterId.get().equals(request.clusterId()) && !hasWarned) {
+        } else if (!clusterId.get().equals(request.clusterId())
+                && !ClusterGeneration.isRecoveryBetween(clusterId.get(), request.clusterId()) // see RecoveryFence
+                && !hasWarned) {
             hasWarned = true;
             LOG.log(
                     Level.WARNING,

@@ -14,6 +14,8 @@ import io.gokafka.broker.http.StatusSource;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.request.ClusterDirectory;
+import io.gokafka.broker.text.RecoveryAdvice;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +27,13 @@ import org.jspecify.annotations.Nullable;
 final class StatusView implements StatusSource {
     private static final int MOST_REMARKS = 10;
 
+    /** A starting broker has found the metadata's leader by then, if there is one. */
+    private static final Duration USUAL_START = Duration.ofSeconds(10);
+
     private record Sources(ClusterDirectory directory, ClusterMetadata metadata, HostedPartitions hosted) {}
 
     private final BrokerId self;
+    private final long startedAt = System.nanoTime();
     private volatile Optional<BrokerInfo> info = Optional.empty();
     private volatile @Nullable Sources sources;
     private volatile @Nullable List<HttpRoutes> routes;
@@ -79,7 +85,13 @@ final class StatusView implements StatusSource {
         if (readiness instanceof Readiness.Ready
                 && from != null
                 && from.metadata.leader().isEmpty()) {
-            return new Readiness.NotReady("the cluster's metadata has no leader");
+            return new Readiness.NotReady(RecoveryAdvice.NO_LEADER);
+        }
+        if (readiness instanceof Readiness.NotReady(String why)
+                && from != null
+                && from.metadata.leader().isEmpty()
+                && System.nanoTime() - startedAt > USUAL_START.toNanos()) {
+            return new Readiness.NotReady(why + ": " + RecoveryAdvice.NO_LEADER);
         }
         return readiness instanceof Readiness.Ready && from != null ? new Readiness.Ready(remarks(from)) : readiness;
     }
@@ -111,7 +123,7 @@ final class StatusView implements StatusSource {
             return new ClusterView(Optional.empty(), self, Optional.empty(), List.of(), List.of());
         }
         return new ClusterView(
-                Optional.of(from.directory.clusterId()),
+                Optional.of(from.directory.publicClusterId()),
                 self,
                 from.metadata.leader(),
                 from.directory.brokers(),

@@ -3,6 +3,7 @@ package io.gokafka.broker.offline;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
 import java.io.IOException;
@@ -40,8 +41,13 @@ public final class StoppedBroker implements AutoCloseable {
         return new StoppedBroker(DataDirectory.openStopped(path, true));
     }
 
-    private Identity identity() {
+    Identity identity() {
         return directory.identity().orElseThrow();
+    }
+
+    /** Replaces the identity by one atomic change, which is durable when it returns. */
+    void store(Identity identity) {
+        directory.store(identity);
     }
 
     /** The broker's name. */
@@ -49,9 +55,9 @@ public final class StoppedBroker implements AutoCloseable {
         return identity().broker();
     }
 
-    /** Its cluster. */
+    /** The id of its cluster, as clients are told it. */
     public String clusterId() {
-        return identity().clusterId();
+        return ClusterGeneration.of(identity().clusterId()).publicId();
     }
 
     /** The name of the storage plugin that wrote the data. */

@@ -7,6 +7,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.text.RecoveryAdvice;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -122,10 +123,7 @@ public final class MetadataLeader {
         }
         Optional<BrokerId> leader = metadata.leader().filter(l -> !l.equals(self));
         if (leader.isEmpty() || !passOn) {
-            throw new RequestException(
-                    ErrorCode.NO_LEADER,
-                    "the cluster's metadata has no leader at the moment: a"
-                            + " majority of its voters must be up; try again");
+            throw new RequestException(ErrorCode.NO_LEADER, RecoveryAdvice.NO_LEADER);
         }
         return peers.ask(leader.get(), request, oneTry);
     }

@@ -10,6 +10,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.transport.ReadAdvice;
+import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.ReplicaReport;
 import io.gokafka.broker.hosting.ReplicaWatch;
@@ -65,9 +66,14 @@ public final class ClusterDirectory {
         return hosted;
     }
 
-    /** The cluster's id. */
+    /** The cluster's id among brokers, which changes with each recovery. */
     public String clusterId() {
         return clusterId;
+    }
+
+    /** The cluster's id for clients and people, which never changes. */
+    public String publicClusterId() {
+        return ClusterGeneration.of(clusterId).publicId();
     }
 
     /** The feature level that the cluster uses, as far as this broker has heard. */

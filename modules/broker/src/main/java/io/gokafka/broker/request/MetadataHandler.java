@@ -63,7 +63,7 @@ final class MetadataHandler implements BlockingHandler<Metadata, Metadata.Result
         }
         Map<UUID, Failure> failuresById = describeByIds(request, describe, topics);
         return new Metadata.Result(
-                directory.clusterId(),
+                directory.publicClusterId(),
                 directory.brokers(),
                 metadata.leader(),
                 metadata.replica().status().map(GroupStatus::voters).orElse(List.of()),

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,19 @@ public final class RequestRouter implements Requests {
     public <Q extends Request<R>, R extends Response> void addEarly(Class<Q> kind, Handler<Q, R> handler) {
         add(kind, handler);
         early.put(kind, handler);
+    }
+
+    /** Runs a check, which refuses by throwing, before each handler that is there by now; before {@link #open}. */
+    void checkFirst(BiConsumer<Request<?>, RequestContext> check) {
+        handlers.replaceAll((_, handler) -> checked(handler, check));
+    }
+
+    private static <Q extends Request<R>, R extends Response> Handler<Q, R> checked(
+            Handler<Q, R> handler, BiConsumer<Request<?>, RequestContext> check) {
+        return (request, context) -> {
+            check.accept(request, context);
+            return handler.handle(request, context);
+        };
     }
 
     /** The kinds of requests that have a handler. */

@@ -16,6 +16,7 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.PartitionLeader;
+import io.gokafka.broker.text.RecoveryAdvice;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -87,7 +88,7 @@ final class UncleanElection {
                 });
         List<BrokerId> voters = metadata.voters();
         if (voters.stream().filter(directory::isReachable).count() <= voters.size() / 2) {
-            throw notAvailable("it cannot reach a majority of the metadata's voters");
+            throw notAvailable("it cannot reach a majority of the metadata's voters. " + RecoveryAdvice.LAST_RESORT);
         }
     }
 
@@ -170,8 +171,7 @@ final class UncleanElection {
         try {
             metadata.replica().readBarrier().get();
         } catch (ExecutionException e) {
-            throw new RequestException(
-                    ErrorCode.NO_LEADER, "the cluster's metadata has no leader at the moment; try again");
+            throw new RequestException(ErrorCode.NO_LEADER, RecoveryAdvice.NO_LEADER);
         }
     }
 

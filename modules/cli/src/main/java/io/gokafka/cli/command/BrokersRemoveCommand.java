@@ -36,6 +36,8 @@ final class BrokersRemoveCommand implements Command {
     private void remove(Invocation invocation, BrokerId id) {
         try (GokafkaClient client = connection.connect(invocation, PATIENCE);
                 MoveProgress progress = new MoveProgress(client, invocation.terminal(), _ -> true)) {
+            MajorityHint.of(client.brokers().cluster())
+                    .ifPresent(why -> invocation.terminal().err().println("warning: the removal waits: " + why));
             removeWhileMoving(client, id, progress);
         }
         output.showLine(

@@ -66,6 +66,8 @@ public final class Commands {
             new CommandSpec("storage verify", "DIR", "read all of a stopped broker's data, and show what is damaged"),
             new CommandSpec("storage dump", "DIR", "show the batches of one log of a stopped broker"),
             new CommandSpec("storage convert", "DIR", "convert a stopped broker's data to another storage plugin"),
+            new CommandSpec(
+                    "storage recover", "DIR", "last resort: make a cluster of the brokers that have their data"),
             new CommandSpec("plugins list", "", "list the plugins that are installed; needs no cluster"),
             new CommandSpec(
                     "completion", "bash|zsh|fish", "print a script that completes commands and flags in a shell"),
@@ -129,6 +131,7 @@ public final class Commands {
             case "storage verify" -> new StorageVerifyCommand();
             case "storage dump" -> new StorageDumpCommand();
             case "storage convert" -> new StorageConvertCommand();
+            case "storage recover" -> new StorageRecoverCommand();
             case "plugins list" -> new PluginsListCommand();
             case "completion" -> new CompletionCommand();
             case "version" -> new VersionCommand();

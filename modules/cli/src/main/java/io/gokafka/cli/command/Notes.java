@@ -108,6 +108,22 @@ final class Notes {
                   gokafka storage dump ./data/node1 --log orders-0 --from-offset 1000 --max 10 --records
 
                 """;
+            case "storage recover" -> """
+                Only for a cluster in which a majority of the brokers has lost its data for good. Brokers that are down or cut
+                off come back by themselves, and lose nothing; this command would throw their newer records away.
+
+                DIR is the data-dir of a stopped survivor. Without --accept-loss the command only shows what may be lost. It
+                cannot be undone, so copy DIR first. When it is interrupted, run it again. Then start the survivor as usual.
+
+                  gokafka storage recover ./data/node1
+                  gokafka storage recover ./data/node1 --accept-loss
+
+                To keep the data of several survivors, stop all, export each, and give all exports to each:
+
+                  gokafka storage recover ./data/node1 --export node1.survivor
+                  gokafka storage recover ./data/node1 --survivor node1.survivor --survivor node2.survivor --accept-loss
+
+                """;
             case "storage convert" -> """
                 DIR is the folder that the broker's data-dir names. It may be ended at any time, by force too, and goes on when
                 it is started again; until it is done, the broker's data is the old data. Everything is read back and compared.

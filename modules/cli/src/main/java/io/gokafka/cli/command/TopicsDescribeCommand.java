@@ -53,11 +53,13 @@ final class TopicsDescribeCommand implements Command {
 
     /** Only the metadata's leader lists moves, and operators need the rest of the description most during an outage. */
     private static Map<Integer, Reassignment> moves(Invocation invocation, GokafkaClient client, String topic) {
-        if (client.brokers().cluster().metadataLeader().isEmpty()) {
+        Metadata.Result cluster = client.brokers().cluster();
+        if (cluster.metadataLeader().isEmpty()) {
             invocation
                     .terminal()
                     .err()
-                    .println("warning: moves are not shown, because the cluster's metadata has no leader");
+                    .println("warning: moves are not shown, because "
+                            + MajorityHint.of(cluster).orElse("the cluster's metadata has no leader"));
             return Map.of();
         }
         return ifAllowed(client.partitions()::moving).stream()

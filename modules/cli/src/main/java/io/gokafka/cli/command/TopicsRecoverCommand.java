@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.error.CliException;
@@ -47,6 +48,9 @@ final class TopicsRecoverCommand implements Command {
                             + "If they are gone for good, write --accept-loss");
         }
         try (GokafkaClient client = connection.connect(invocation)) {
+            MajorityHint.of(client.brokers().cluster()).ifPresent(why -> {
+                throw new RequestException(ErrorCode.NO_LEADER, "nothing was done: " + why);
+            });
             List<Outcome> outcomes = client.topics().describe(name).partitions().stream()
                     .flatMap(partition -> recover(client, new TopicPartition(name, partition.partition())).stream())
                     .toList();

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -25,6 +26,9 @@ public final class HangingTransactions {
 
     /** Longer than any coordinator takes to end what it knows of. */
     private static final Duration GRACE = Duration.ofMinutes(5);
+
+    /** A recovery of the cluster leaves hanging transactions behind, so those of earlier producers are asked about this soon. */
+    static final Duration AFTER_RECOVERY = Duration.ofSeconds(5);
 
     /** Asks the coordinators of transactions. */
     public interface Coordinators {
@@ -41,6 +45,7 @@ public final class HangingTransactions {
     private final HostedPartitions hosted;
     private final Coordinators coordinators;
     private final long patience;
+    private final LongPredicate isFromBeforeRecovery;
     private final LongSupplier nanos;
     private final Map<Open, Long> seen = new HashMap<>();
 
@@ -51,10 +56,16 @@ public final class HangingTransactions {
      * Looks at the partitions here.
      *
      * @param longest the longest time that a coordinator lets a transaction be open
+     * @param isFromBeforeRecovery whether a producer id was given out before the cluster's last recovery
      * @param nanos a steady clock
      */
     public HangingTransactions(
-            HostedPartitions hosted, Coordinators coordinators, Duration longest, LongSupplier nanos) {
+            HostedPartitions hosted,
+            Coordinators coordinators,
+            Duration longest,
+            LongPredicate isFromBeforeRecovery,
+            LongSupplier nanos) {
+        this.isFromBeforeRecovery = isFromBeforeRecovery;
         this.hosted = hosted;
         this.coordinators = coordinators;
         this.patience = longest.plus(GRACE).toNanos();
@@ -96,8 +107,12 @@ public final class HangingTransactions {
         });
         long now = nanos.getAsLong();
         seen.keySet().retainAll(open.keySet());
-        open.keySet().removeIf(each -> now - seen.computeIfAbsent(each, _ -> now) < patience);
+        open.keySet().removeIf(each -> now - seen.computeIfAbsent(each, _ -> now) < patienceWith(each));
         return open;
+    }
+
+    private long patienceWith(Open open) {
+        return isFromBeforeRecovery.test(open.producerId()) ? AFTER_RECOVERY.toNanos() : patience;
     }
 
     private void abort(Open open, Producer producer) {

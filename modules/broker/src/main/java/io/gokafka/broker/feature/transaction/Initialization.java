@@ -6,6 +6,7 @@ import io.gokafka.api.request.TransactionState;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongPredicate;
 
 /**
  * Decides the identity of a producer that starts, or goes on after an error. Earlier instances are refused from then on.
@@ -17,15 +18,26 @@ final class Initialization {
 
     private Initialization() {}
 
+    /** Decides in a cluster that was never recovered. */
+    static Step<Optional<ProducerIdentity>> decide(
+            Optional<TransactionalProducer> stored,
+            InitProducer.Transactional request,
+            OptionalLong freshId,
+            long now) {
+        return decide(stored, request, freshId, _ -> false, now);
+    }
+
     /**
      * Decides. The answer is empty when an open transaction is aborted first: then the request is to be made again.
      *
      * @param freshId a new producer id, if there is one
+     * @param isFromBeforeRecovery whether a producer id must be replaced: partitions may know later epochs of it than this coordinator
      */
     static Step<Optional<ProducerIdentity>> decide(
             Optional<TransactionalProducer> stored,
             InitProducer.Transactional request,
             OptionalLong freshId,
+            LongPredicate isFromBeforeRecovery,
             long now) {
         if (stored.isEmpty()) {
             return freshId.isEmpty() ? Step.needsId() : first(request, freshId.getAsLong(), now);
@@ -40,7 +52,14 @@ final class Initialization {
             case COMMITTING, ABORTING -> throw Refusals.concurrent(producer);
             case ONGOING -> Step.change(Ending.fence(producer, current.isPresent(), now), Optional.empty());
             case EMPTY, COMMITTED, ABORTED ->
-                isRepetition ? Step.unchanged(Optional.of(producer.identity())) : next(producer, request, freshId, now);
+                isRepetition
+                        ? Step.unchanged(Optional.of(producer.identity()))
+                        : next(
+                                producer,
+                                request,
+                                freshId,
+                                isFromBeforeRecovery.test(producer.identity().id()),
+                                now);
         };
     }
 
@@ -60,8 +79,12 @@ final class Initialization {
     }
 
     private static Step<Optional<ProducerIdentity>> next(
-            TransactionalProducer producer, InitProducer.Transactional request, OptionalLong freshId, long now) {
-        Optional<ProducerIdentity> next = after(producer.identity(), freshId);
+            TransactionalProducer producer,
+            InitProducer.Transactional request,
+            OptionalLong freshId,
+            boolean needsNewId,
+            long now) {
+        Optional<ProducerIdentity> next = needsNewId ? fresh(freshId) : after(producer.identity(), freshId);
         if (next.isEmpty()) {
             return Step.needsId();
         }
@@ -74,6 +97,10 @@ final class Initialization {
         if (identity.epoch() < TransactionalProducer.LAST_EPOCH) {
             return Optional.of(new ProducerIdentity(identity.id(), (short) (identity.epoch() + 1)));
         }
+        return fresh(freshId);
+    }
+
+    private static Optional<ProducerIdentity> fresh(OptionalLong freshId) {
         return freshId.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ProducerIdentity(freshId.getAsLong(), FIRST_EPOCH));

@@ -16,6 +16,7 @@ import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -42,6 +43,7 @@ public final class TransactionCoordinator implements Coordinator {
     private final StateOperations<TransactionsState> operations;
     private final TransactionSettings settings;
     private final CoordinatorClock clock;
+    private final LongPredicate isFromBeforeRecovery;
     private final Ends ends;
     private final ProducerWriter writer;
     private final Joining joining;
@@ -58,6 +60,7 @@ public final class TransactionCoordinator implements Coordinator {
         this.operations = operations;
         this.settings = services.settings();
         this.clock = services.clock();
+        this.isFromBeforeRecovery = services.isFromBeforeRecovery();
         this.ends = new Ends(services.markers(), services.topics(), leading);
         this.writer = new ProducerWriter(new Decider<>(operations), ends, settings.maxIds());
         this.joining = new Joining(services.topics());
@@ -77,7 +80,8 @@ public final class TransactionCoordinator implements Coordinator {
                             request.id(),
                             () -> writer.decide(
                                             request.id(),
-                                            (producer, fresh) -> Initialization.decide(producer, request, fresh, now()),
+                                            (producer, fresh) -> Initialization.decide(
+                                                    producer, request, fresh, isFromBeforeRecovery, now()),
                                             newId)
                                     .thenApply(identity -> identity.orElseThrow(TransactionCoordinator::abortedFirst)))
                     .thenApply(identity -> new InitProducer.Result(identity.id(), identity.epoch()));

@@ -8,10 +8,12 @@ import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorInstallation;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.ImageTopics;
+import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.contract.TransactionOutcomes;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.metadata.RecoveredMetadata;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
@@ -19,6 +21,7 @@ import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * The coordinators of transactions, and the delivery of their markers. What a partition itself knows of transactions is in the kernel: markers, open
@@ -50,20 +53,25 @@ public record TransactionFeature(CoordinatorClock clock) implements BrokerFeatur
         ClusterMetadata metadata = kernel.metadata();
         MarkerDelivery markers = new MarkerDelivery(
                 kernel.self(), kernel.hosted(), metadata::image, kernel.directory()::leader, kernel.peers());
+        LongPredicate isFromBeforeRecovery = id -> RecoveredMetadata.isFromBeforeRecovery(id, metadata.image());
         TransactionServices services = new TransactionServices(
                 settings,
                 new ImageTopics(metadata::latest),
                 clock,
                 () -> metadata.image().level(),
-                new MarkerSender(markers));
+                new MarkerSender(markers),
+                isFromBeforeRecovery);
         CoordinatorRuntime<TransactionCoordinator> coordinators = CoordinatorInstallation.install(
                 context, services.coordinatorType(), partitions, FeatureLevel.TRANSACTIONS);
         new TransactionHandlers(kernel, coordinators, markers).addTo(context.requests());
 
         KnownTransactions known = new KnownTransactions(metadata::image, kernel.peers());
-        HangingTransactions hanging =
-                new HangingTransactions(kernel.hosted(), known, settings.maxTimeout(), System::nanoTime);
-        context.addJob(Worker.of("hanging-transactions", HANGING_INTERVAL, hanging::look));
+        HangingTransactions hanging = new HangingTransactions(
+                kernel.hosted(), known, settings.maxTimeout(), isFromBeforeRecovery, System::nanoTime);
+        boolean isRecovered =
+                ClusterGeneration.of(kernel.directory().clusterId()).isRecovered();
+        Duration interval = isRecovered ? HangingTransactions.AFTER_RECOVERY : HANGING_INTERVAL;
+        context.addJob(Worker.of("hanging-transactions", interval, hanging::look));
         context.provide(TransactionCheck.class, new TransactionQuestions(kernel.self(), coordinators, kernel.peers()));
         context.provide(TransactionOutcomes.class, known);
     }

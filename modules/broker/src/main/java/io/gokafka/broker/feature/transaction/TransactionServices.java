@@ -5,6 +5,7 @@ import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.CoordinatorType;
 import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.state.FeatureLevel;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -15,13 +16,15 @@ import java.util.function.Supplier;
  * @param clock the time
  * @param level what may be written into the log of transactions
  * @param markers tells partitions that transactions have ended
+ * @param isFromBeforeRecovery whether a producer id was given out before the cluster's last recovery
  */
 public record TransactionServices(
         TransactionSettings settings,
         TopicView topics,
         CoordinatorClock clock,
         Supplier<FeatureLevel> level,
-        MarkerSender markers) {
+        MarkerSender markers,
+        LongPredicate isFromBeforeRecovery) {
     /** The transaction coordinator, for a {@link CoordinatorRuntime}. */
     public CoordinatorType<TransactionsState, TransactionCoordinator> coordinatorType() {
         return new CoordinatorType<>(

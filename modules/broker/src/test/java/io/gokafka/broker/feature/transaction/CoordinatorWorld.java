@@ -62,7 +62,12 @@ final class CoordinatorWorld implements AutoCloseable {
         coordinator = new TransactionCoordinator(
                 machine,
                 new TransactionServices(
-                        settings, topics, clock, () -> FeatureLevel.TRANSACTIONS, new MarkerSender(partitions)),
+                        settings,
+                        topics,
+                        clock,
+                        () -> FeatureLevel.TRANSACTIONS,
+                        new MarkerSender(partitions),
+                        _ -> false),
                 () -> replica.isLeader() ? replica.role().term() : 0);
         replica.addListener(machine);
         FakeConsensus consensus = new FakeConsensus(SELF, true);

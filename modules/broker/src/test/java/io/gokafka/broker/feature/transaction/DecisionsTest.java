@@ -149,6 +149,19 @@ final class DecisionsTest {
                 Initialization.decide(Optional.of(gone), same, NO_ID, NOW).answer());
     }
 
+    /** The partitions may know a later epoch of the old id, and would fence the producer. */
+    @Test
+    void aProducerFromBeforeARecoveryGetsANewId() {
+        Optional<TransactionalProducer> stored = Optional.of(producer(TransactionState.COMMITTED));
+        InitProducer.Transactional request = new InitProducer.Transactional(ID, TIMEOUT, Optional.empty());
+
+        assertEquals(Step.needsId(), Initialization.decide(stored, request, NO_ID, _ -> true, NOW));
+        assertEquals(
+                new ProducerIdentity(1L << 40, (short) 0),
+                change(Initialization.decide(stored, request, OptionalLong.of(1L << 40), _ -> true, NOW))
+                        .identity());
+    }
+
     private static TransactionalProducer change(Step<?> step) {
         return step.change().orElseThrow();
     }

@@ -35,8 +35,9 @@ final class HangingTransactionsTest {
     private final BrokerWorld world = new BrokerWorld();
     private final AtomicLong nanos = new AtomicLong();
     private Optional<Map<Long, Set<TopicPartition>>> known = Optional.of(Map.of());
+    private boolean isFromBeforeRecovery;
     private final HangingTransactions hanging =
-            new HangingTransactions(world.hosted, producers -> known, LONGEST, nanos::get);
+            new HangingTransactions(world.hosted, producers -> known, LONGEST, _ -> isFromBeforeRecovery, nanos::get);
     private long producer;
 
     @BeforeEach
@@ -85,6 +86,16 @@ final class HangingTransactionsTest {
         hanging.look();
         hanging.look();
         pass(Duration.ofMinutes(5));
+        hanging.look();
+        assertEquals(0, stableOffset());
+        hanging.look();
+        Await.until("it is aborted", () -> stableOffset() == 2);
+    }
+
+    @Test
+    void oneFromBeforeARecoveryIsAbortedWithinSeconds() throws InterruptedException {
+        isFromBeforeRecovery = true;
+        pass(Duration.ofSeconds(5));
         hanging.look();
         assertEquals(0, stableOffset());
         hanging.look();

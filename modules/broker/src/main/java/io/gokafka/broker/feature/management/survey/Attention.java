@@ -6,6 +6,7 @@ import io.gokafka.api.Racks;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.broker.text.RecoveryAdvice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,7 +43,7 @@ final class Attention {
         Metadata.Result cluster = readings.cluster();
         if (cluster.metadataLeader().isEmpty()) {
             found.add("The cluster's metadata has no leader, so nothing can be created or changed. Start a majority of "
-                    + joined(cluster.metadataVoters().stream()) + ".");
+                    + joined(cluster.metadataVoters().stream()) + ". " + RecoveryAdvice.LAST_RESORT + ".");
         }
         partitions(
                 each -> each.state().leader().isEmpty(),
@@ -50,13 +51,19 @@ final class Attention {
                 "Nothing can be read or written there until a majority of the replicas is up.");
         cluster.brokers().stream()
                 .filter(broker -> !broker.alive())
-                .forEach(broker -> found.add("Broker " + broker.id()
-                        + " is down or cut off. Start it; if it is gone for good, run 'gokafka brokers remove "
-                        + broker.id() + "'."));
+                .forEach(broker ->
+                        found.add("Broker " + broker.id() + " is down or cut off. Start it" + ifGone(broker.id())));
         partitions(
                 PartitionFigures::isUnderReplicated,
                 "with a missing replica",
                 "A replica catches up by itself while its broker runs.");
+    }
+
+    /** A broker can be removed only while the metadata has a leader. */
+    private String ifGone(BrokerId broker) {
+        return readings.cluster().metadataLeader().isEmpty()
+                ? "."
+                : "; if it is gone for good, run 'gokafka brokers remove " + broker + "'.";
     }
 
     private void brokers() {

@@ -1,0 +1,59 @@
+package io.gokafka.api.record;
+
+import io.gokafka.api.BrokerId;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/**
+ * The first entry of a term: a control batch whose value is the voters of that term, the preferred leader first, as text
+ * separated by commas. Its type is {@link ControlBatch.Type#VOTERS} when the voters differ from the term before, else
+ * {@link ControlBatch.Type#LEADER_CHANGE}. Consensus writes these entries, and so does the recovery of a stopped broker.
+ */
+public final class VotersEntry {
+    private VotersEntry() {}
+
+    /**
+     * Makes the entry, without its term.
+     *
+     * @param timestamp milliseconds since 1970
+     */
+    public static RecordBatch toBatch(List<BrokerId> voters, boolean changed, long timestamp) {
+        StringJoiner value = new StringJoiner(",");
+        for (BrokerId voter : voters) {
+            value.add(voter.value());
+        }
+        ControlBatch.Type type = changed ? ControlBatch.Type.VOTERS : ControlBatch.Type.LEADER_CHANGE;
+        return new ControlBatch(type, value.toString().getBytes(StandardCharsets.UTF_8)).toBatch(timestamp);
+    }
+
+    /**
+     * The voters in an entry; empty when the entry is of another kind.
+     *
+     * @throws InvalidBatchException when the value is no list of brokers
+     */
+    public static Optional<List<BrokerId>> of(RecordBatch batch) {
+        if (!batch.isControl()) {
+            return Optional.empty();
+        }
+        ControlBatch control = ControlBatch.of(batch);
+        return switch (control.type()) {
+            case VOTERS, LEADER_CHANGE -> Optional.of(parse(new String(control.value(), StandardCharsets.UTF_8)));
+            case ABORT, COMMIT, LOG_START, COMPACTION -> Optional.empty();
+        };
+    }
+
+    private static List<BrokerId> parse(String value) {
+        try {
+            List<BrokerId> voters = new ArrayList<>();
+            for (String name : value.split(",")) {
+                voters.add(new BrokerId(name));
+            }
+            return List.copyOf(voters);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidBatchException("the first entry of a term has the voters '" + value + "'");
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.transport.ClientTransport;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Asks brokers that may belong to another cluster, so without this cluster's proof. Safe for use by several threads; blocks. */
+record Inquiry(ClientTransport connections) {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    /** Asks all addresses at the same time. A broker that is down, refuses or is silent is missing in the result. */
+    <R extends Response> Map<BrokerId, R> ask(Map<BrokerId, HostPort> addresses, Request<R> question)
+            throws InterruptedException {
+        Map<BrokerId, CompletableFuture<R>> asked = new TreeMap<>();
+        Map<BrokerId, R> answers = new TreeMap<>();
+        try {
+            new TreeMap<>(addresses)
+                    .forEach((broker, address) ->
+                            asked.put(broker, connections.broker(address).submit(question, RequestContext.LOCAL)));
+            long deadline = System.nanoTime() + PATIENCE.toNanos();
+            for (var each : asked.entrySet()) {
+                try {
+                    long left = Math.max(0, deadline - System.nanoTime());
+                    answers.put(each.getKey(), each.getValue().get(left, TimeUnit.NANOSECONDS));
+                } catch (ExecutionException | TimeoutException _) {
+                    // no answer; the caller asks again later
+                }
+            }
+        } finally {
+            asked.values().forEach(answer -> answer.cancel(true));
+        }
+        return answers;
+    }
+}

@@ -1,0 +1,98 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.broker.datadir.ClusterGeneration;
+import io.gokafka.broker.datadir.LostBrokers;
+import io.gokafka.broker.metadata.ClusterImage;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Warns when a broker that a recovery left out serves clients again. Earlier versions have no {@link RecoveryFence}, so only an operator can
+ * stop such a broker.
+ *
+ * <p>Threading: {@link #look} is for one worker, {@link #addresses} for any thread.
+ */
+final class LostBrokerWatch {
+    static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private static final System.Logger LOG = System.getLogger(LostBrokerWatch.class.getName());
+    private static final Metadata OF_NO_TOPIC = new Metadata(List.of(), false, false);
+
+    /** Later the addresses may belong to other services. */
+    private static final Duration WATCHED_FOR = Duration.ofDays(7);
+
+    private final LostBrokers lost;
+    private final String publicId;
+    private final Supplier<ClusterImage> image;
+    private final String transport;
+    private final Inquiry inquiry;
+    private final InstantSource clock;
+    private Set<BrokerId> reported = Set.of();
+
+    /** @param clusterId the whole id of the recovered cluster */
+    LostBrokerWatch(
+            LostBrokers lost,
+            String clusterId,
+            Supplier<ClusterImage> image,
+            String transport,
+            Inquiry inquiry,
+            InstantSource clock) {
+        this.lost = lost;
+        this.publicId = ClusterGeneration.of(clusterId).publicId();
+        this.image = image;
+        this.transport = transport;
+        this.inquiry = inquiry;
+        this.clock = clock;
+    }
+
+    /** The addresses of the lost brokers that no member has taken over. */
+    Map<BrokerId, HostPort> addresses() {
+        Map<BrokerId, HostPort> addresses = new TreeMap<>();
+        if (clock.instant().isBefore(lost.since().plus(WATCHED_FOR))) {
+            lost.endpoints().stream()
+                    .filter(each -> each.name().equals(transport) && !isOfMember(each.address()))
+                    .forEach(each -> addresses.put(each.broker(), each.address()));
+        }
+        return addresses;
+    }
+
+    void look() throws InterruptedException {
+        Map<BrokerId, Metadata.Result> answers = inquiry.ask(addresses(), OF_NO_TOPIC);
+        Set<BrokerId> serving = new TreeSet<>();
+        addresses().forEach((broker, address) -> { // asked again: a new broker may have joined there meanwhile
+            Metadata.Result answer = answers.get(broker);
+            if (answer != null && isOtherCopy(answer, address) && serving.add(broker) && !reported.contains(broker)) {
+                LOG.log(
+                        Level.WARNING,
+                        "broker {0} was left out by ''gokafka storage recover'', but serves another copy of this"
+                                + " cluster at {1}. Records that clients write there never reach this cluster. Stop"
+                                + " broker {0}, and start it with an empty data directory and --join-addr",
+                        broker,
+                        address);
+            }
+        });
+        reported = serving;
+    }
+
+    private boolean isOfMember(HostPort address) {
+        return image.get().brokers().stream()
+                .anyMatch(member -> address.equals(member.endpoints().get(transport)));
+    }
+
+    /** The same cluster id, with a member at an address where this cluster has none. */
+    private boolean isOtherCopy(Metadata.Result answer, HostPort address) {
+        return answer.clusterId().equals(publicId)
+                && answer.brokers().stream()
+                        .anyMatch(broker -> address.equals(broker.endpoints().get(transport)));
+    }
+}

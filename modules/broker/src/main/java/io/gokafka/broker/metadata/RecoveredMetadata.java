@@ -1,0 +1,87 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.LogId;
+import io.gokafka.api.record.Record;
+import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
+import io.gokafka.broker.state.StateRecord;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/**
+ * Turns the metadata of a cluster that has lost its majority into the metadata of the survivors. Only records of the cluster's own feature
+ * level are used.
+ *
+ * <p>The lost majority may have given out numbers that no survivor has heard of. So producer ids and broker numbers continue after a gap.
+ */
+public final class RecoveredMetadata {
+    /** Each recovery begins a new range of producer ids. No cluster uses up a range of 2^40 ids. */
+    private static final int PRODUCER_ID_RANGE_BITS = 40;
+
+    private static final int UNKNOWN_BROKERS = 100;
+
+    private RecoveredMetadata() {}
+
+    /**
+     * What a recovery has decided.
+     *
+     * @param survivors the brokers that stay
+     * @param term in which the first replica of each partition leads
+     * @param recoveries how many recoveries the cluster has had, with this one
+     * @param replicas the replicas of a log, the leader first; gets the replicas that the partition had
+     */
+    public record Decided(
+            Collection<BrokerId> survivors,
+            long term,
+            int recoveries,
+            BiFunction<LogId, List<BrokerId>, List<BrokerId>> replicas) {}
+
+    /** Whether a producer id was given out before the cluster's last recovery. */
+    public static boolean isFromBeforeRecovery(long producerId, ClusterImage image) {
+        return producerId >> PRODUCER_ID_RANGE_BITS < image.nextProducerId() >> PRODUCER_ID_RANGE_BITS;
+    }
+
+    /** Changes the state. Replication factors stay, so the {@link Controller} adds replicas when new brokers join. */
+    public static void apply(ClusterState state, Decided decided) {
+        ClusterImage image = state.view();
+        List<ClusterRecord> changes = new ArrayList<>();
+        image.topics().values().forEach(topic -> place(topic, decided, changes));
+        for (BrokerRegistered broker : image.brokers()) {
+            if (decided.survivors().contains(broker.id())) {
+                changes.add(registered(broker, broker.number()));
+            } else {
+                changes.add(registered(broker, state.nextNumber() + UNKNOWN_BROKERS - 1)); // numbers are not used again
+                changes.add(new ClusterRecord.BrokerRemoved(broker.id()));
+            }
+        }
+        long range = Math.max((image.nextProducerId() >> PRODUCER_ID_RANGE_BITS) + 1, decided.recoveries());
+        changes.add(new ClusterRecord.ProducerIdsTaken(range << PRODUCER_ID_RANGE_BITS));
+        if (image.secret().isPresent()) { // the lost brokers know the old secret
+            changes.add(new ClusterRecord.SecretSet(ClusterSecret.random(new SecureRandom())));
+        }
+        for (ClusterRecord change : changes) {
+            StateRecord encoded = ClusterRecordCodec.encode(change);
+            state.replay(new Record(0, 0, encoded.key(), encoded.value(), List.of()));
+        }
+    }
+
+    /** A reassignment in progress is dropped. */
+    private static void place(ClusterImage.Topic topic, Decided decided, List<ClusterRecord> changes) {
+        for (int p = 0; p < topic.partitionCount(); p++) {
+            ClusterImage.Placement old = topic.placements().get(p);
+            List<BrokerId> replicas = decided.replicas().apply(ClusterImage.logId(topic, p), old.replicas()).stream()
+                    .limit(Math.max(1, old.factor()))
+                    .toList();
+            changes.add(new ClusterRecord.ReplicasMoved(topic.id(), p, replicas, old.factor(), List.of()));
+            changes.add(new ClusterRecord.LeaderChanged(topic.id(), p, replicas.getFirst(), decided.term()));
+        }
+    }
+
+    /** A survivor that was being removed stays. */
+    private static BrokerRegistered registered(BrokerRegistered broker, int number) {
+        return new BrokerRegistered(broker.id(), number, broker.directory(), broker.endpoints(), false);
+    }
+}

@@ -1,0 +1,169 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.StorageInspection;
+import io.gokafka.broker.datadir.RecoveryFile;
+import io.gokafka.broker.offline.Recovery;
+import io.gokafka.broker.offline.StoppedBroker;
+import io.gokafka.simulation.Runs;
+import io.gokafka.simulation.Simulation;
+import io.gokafka.simulation.invariant.Violation;
+import io.gokafka.simulation.kafka.Application;
+import io.gokafka.simulation.runtime.EventLoop;
+import io.gokafka.simulation.runtime.SimulatedProcess;
+import io.gokafka.simulation.runtime.Story;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * One run of {@code storage recover}: two of three or four brokers are lost under load, the survivors are recovered, the lost brokers return
+ * and are fenced, and empty brokers take their places. The clients stay connected. The brokers are lost at a moment when the survivors have
+ * every committed entry, so no record may be lost. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ */
+public final class RecoveryRun implements Runs {
+    private static final int LOST = 2;
+    private static final Metadata OF_CLUSTER = new Metadata(List.of(), false, false);
+
+    private Supplier<String> story = () -> "";
+
+    /** For the class loader. */
+    public RecoveryRun() {}
+
+    @Override
+    public Simulation.Result run(long seed) {
+        EventLoop loop = EventLoop.begin(seed);
+        story = loop.story()::toString;
+        Scenario scenario = Scenario.of(loop.scheduler())
+                .withThreeReplicas(3 + loop.scheduler().below(2));
+        Cluster cluster = new Cluster(scenario, ClusterRun.newFolder(), new SimulatedProcess(loop, "operator"));
+        Workload workload = new Workload(cluster);
+        try {
+            loop.run(cluster.operator(), () -> script(cluster, workload));
+        } catch (Violation | RuntimeException e) {
+            throw new Violation("seed " + seed + ": " + e.getMessage() + '\n' + scenario, e);
+        } finally {
+            cluster.machines().forEach(Machine::crash);
+            ClusterRun.delete(cluster.folder());
+        }
+        return new Simulation.Result(
+                loop.scheduler().trace().hash(), loop.scheduler().trace().count(), workload.committedTransactions());
+    }
+
+    @Override
+    public String trace() {
+        return story.get();
+    }
+
+    private static void script(Cluster cluster, Workload workload) throws InterruptedException {
+        Operator operator = new Operator(cluster);
+        List<Machine> survivors =
+                new ArrayList<>(cluster.machines().subList(0, cluster.scenario().brokers()));
+        survivors.forEach(machine -> machine.duty(Machine.Duty.MEMBER));
+        survivors.forEach(Machine::start);
+        awaitReady(survivors);
+        workload.start(operator);
+        workload.applications().forEach(Application::beCareful);
+        awaitService(workload);
+        String clusterId = operator.ask(OF_CLUSTER).clusterId();
+
+        List<Machine> lost = lose(cluster, survivors);
+        recover(survivors);
+        survivors.forEach(Machine::start);
+        awaitReady(survivors);
+        awaitService(workload);
+        if (!operator.ask(OF_CLUSTER).clusterId().equals(clusterId)) {
+            throw new Violation("clients are told another cluster id");
+        }
+
+        expectFenced(lost.subList(0, 1 + cluster.chance().below(LOST)));
+        for (Machine machine : lost) {
+            machine.replaceDisk();
+            operator.addBroker(machine);
+        }
+        awaitService(workload);
+        workload.applications().forEach(Application::stop);
+        ClusterRun.await(() -> workload.applications().stream()
+                .filter(each -> !each.hasEnded())
+                .findFirst()
+                .map(each -> each + " does not get its answers"));
+        workload.check();
+        ClusterRun.await(() -> new Replicas(cluster).unevenGroup().map(group -> "replicas do not return: " + group));
+    }
+
+    /** Takes the lost brokers out of the list, and returns them. The survivors then lose their power too. */
+    private static List<Machine> lose(Cluster cluster, List<Machine> survivors) throws InterruptedException {
+        Thread.sleep(Duration.ofMillis(cluster.chance().between(0, 3_000)));
+        ClusterRun.await(() -> new Replicas(cluster).unevenGroup());
+        List<Machine> lost = new ArrayList<>();
+        while (lost.size() < LOST) {
+            lost.add(survivors.remove(cluster.chance().below(survivors.size())));
+            lost.getLast().duty(Machine.Duty.LOST);
+            lost.getLast().crash();
+        }
+        Story.tell(() -> lost + " are lost");
+        Thread.sleep(Duration.ofSeconds(1)); // what the survivors have received becomes durable
+        survivors.forEach(Machine::crash);
+        return lost;
+    }
+
+    private static void recover(List<Machine> survivors) {
+        Map<Path, String> exports = new TreeMap<>();
+        for (Machine machine : survivors.size() > 1 ? survivors : List.<Machine>of()) {
+            try (StoppedBroker broker = StoppedBroker.toRead(machine.dataDirectory());
+                    StorageInspection disk = new DiskInspection(machine.disk().open())) {
+                exports.put(machine.dataDirectory(), Recovery.export(broker, disk));
+            }
+        }
+        for (Machine machine : survivors) {
+            try (StoppedBroker broker = StoppedBroker.toChange(machine.dataDirectory())) {
+                Recovery recovery;
+                try (StorageInspection disk = new DiskInspection(machine.disk().open())) {
+                    recovery = Recovery.plan(broker, disk, exports);
+                }
+                recovery.apply(machine.disk()::open, LogConfig.DEFAULT, Instant.now());
+            }
+            machine.disk().crash();
+            Story.tell(() -> machine + " is recovered");
+        }
+    }
+
+    private static void expectFenced(List<Machine> returning) throws InterruptedException {
+        returning.forEach(machine -> machine.duty(Machine.Duty.MEMBER));
+        returning.forEach(Machine::start);
+        ClusterRun.await(() -> {
+            if (returning.stream().anyMatch(RecoveryRun::isReady)) {
+                throw new Violation("a lost broker serves clients");
+            }
+            return returning.stream()
+                    .filter(machine -> machine.running().isPresent()
+                            || RecoveryFile.FENCED.read(machine.dataDirectory()).isEmpty())
+                    .findFirst()
+                    .map(machine -> machine + " is not fenced");
+        });
+        returning.forEach(machine -> machine.duty(Machine.Duty.LOST));
+    }
+
+    private static boolean isReady(Machine machine) {
+        return machine.running().filter(BrokerProcess::isReady).isPresent();
+    }
+
+    private static void awaitReady(List<Machine> machines) throws InterruptedException {
+        ClusterRun.await(() -> machines.stream()
+                .filter(machine -> !isReady(machine))
+                .findFirst()
+                .map(machine -> machine + " does not get ready"));
+    }
+
+    private static void awaitService(Workload workload) throws InterruptedException {
+        Supplier<Optional<String>> unserved = workload.unservedFromNow();
+        ClusterRun.await(() -> unserved.get().map(names -> "service does not return for " + names));
+    }
+}
