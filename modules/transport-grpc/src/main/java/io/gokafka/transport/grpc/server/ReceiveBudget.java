@@ -17,9 +17,9 @@ import java.util.function.LongSupplier;
  * connection.
  *
  * <p>Each user has a limit, and all users together have a higher one. Beyond a limit, connections are not read. Only the connection that
- * has waited longest for the end of a message may exceed the limit, by one message, so that honest senders finish in turns. When a
- * connection has not been read for {@link #PATIENCE}, the connections that hold most lose calls. A connection that holds little is always
- * read.
+ * has waited longest for the end of a message may exceed the limit, by one message, so that honest senders finish in turns. Nobody
+ * waits for a connection that sends slowly or has stalled. When a connection has not been read for {@link #PATIENCE}, the connections
+ * that hold most lose calls. A connection that holds little is always read.
  *
  * <p>Threading: safe for use by several threads; nothing waits. Below the limit of one user, no lock is taken.
  */
@@ -28,6 +28,11 @@ final class ReceiveBudget {
 
     /** Heartbeats, commits and fetches must not wait for large appends. */
     static final int ALWAYS_READ_BYTES = 64 << 10;
+
+    /** A connection is slow when it is read from one sweep to the next, but sends less than this and completes no message. */
+    private static final int SLOW_BYTES = 1 << 20;
+
+    private static final long NO_TURN = -1;
 
     /** What the budget needs of a connection. No method may block. */
     interface Connection {
@@ -82,6 +87,7 @@ final class ReceiveBudget {
     /** Makes room when a connection has been paused for too long. The owner of the port calls this about once a second. */
     synchronized void sweep() {
         accounts.removeIf(account -> account.isClosed && account.held.get() == 0);
+        accounts.forEach(Account::checkSpeed);
         resumeWhatFits();
         long now = nanos.getAsLong();
         if (paused.values().stream().anyMatch(since -> now - since >= PATIENCE.toNanos())) {
@@ -100,6 +106,7 @@ final class ReceiveBudget {
         mayHavePaused = true; // before the bytes are summed up, so that no release is missed
         if (!paused.containsKey(account) && !new Usage().mayRead(account)) {
             paused.put(account, nanos.getAsLong());
+            account.turnAtSweep = NO_TURN;
             account.connection.pause();
         }
         mayHavePaused = !paused.isEmpty();
@@ -127,6 +134,13 @@ final class ReceiveBudget {
         /** Lower for the connection that has waited longer for the end of a message. */
         private volatile long turn;
 
+        /** The last turn in which the connection was slow. */
+        private volatile long slowTurn = NO_TURN;
+
+        /** The turn at the last sweep, if the connection has been read ever since. Guarded by the budget, as is the next field. */
+        private long turnAtSweep = NO_TURN;
+
+        private long heldAtSweep;
         private volatile boolean isClosed;
 
         private Account(Connection connection) {
@@ -166,6 +180,17 @@ final class ReceiveBudget {
             if (mayHavePaused) {
                 resumeWhatFits();
             }
+        }
+
+        /** Only while others wait: connections that all count as slow would not take turns. */
+        private void checkSpeed() {
+            long present = turn;
+            long bytes = held.get();
+            if (!paused.isEmpty() && present == turnAtSweep && bytes - heldAtSweep < SLOW_BYTES) {
+                slowTurn = present;
+            }
+            turnAtSweep = paused.containsKey(this) ? NO_TURN : present;
+            heldAtSweep = bytes;
         }
 
         /** The connection has ended. Its calls may hold bytes for a moment longer. */
@@ -221,7 +246,7 @@ final class ReceiveBudget {
         void add(Holding holding) {
             holdings.add(holding);
             bytes += holding.bytes();
-            if (holding.bytes() > ALWAYS_READ_BYTES) {
+            if (holding.bytes() > ALWAYS_READ_BYTES && holding.turn() != holding.account().slowTurn) {
                 firstTurn = Math.min(firstTurn, holding.turn());
             }
         }

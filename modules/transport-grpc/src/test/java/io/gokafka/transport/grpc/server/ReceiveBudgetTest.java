@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 /** A user has 4 MiB, the port 10 MiB, and the largest message 2 MiB. */
 final class ReceiveBudgetTest {
     private static final int MIB = 1 << 20;
+    private static final long SECOND = 1_000_000_000;
 
     private long nanos;
     private final ReceiveBudget budget = new ReceiveBudget(8 * MIB, 2 * MIB, () -> nanos);
@@ -29,6 +30,35 @@ final class ReceiveBudgetTest {
         first.account.release(3 * MIB / 2);
         second.account.release(1);
         assertFalse(third.isPaused);
+    }
+
+    @Test
+    void connectionThatStallsInItsTurnDoesNotHoldUpTheOthers() {
+        Sender stalled = new Sender("ann", MIB / 4);
+        Sender second = new Sender("ann", 2 * MIB);
+        Sender third = new Sender("ann", 2 * MIB);
+        second.account.received(1);
+        pass(SECOND);
+        assertTrue(second.isPaused);
+
+        stalled.account.received(1000);
+        pass(SECOND);
+        assertEquals(List.of(false, false, true), List.of(stalled.isPaused, second.isPaused, third.isPaused));
+
+        second.account.messageEnded();
+        third.account.messageEnded();
+        second.account.received(1);
+        assertFalse(second.isPaused, "the stalled connection does not get the turn back");
+    }
+
+    @Test
+    void connectionThatSendsQuicklyKeepsItsTurn() {
+        Sender first = new Sender("ann", MIB);
+        Sender second = new Sender("ann", 3 * MIB + 1);
+        pass(SECOND);
+        first.account.received(MIB);
+        pass(SECOND);
+        assertEquals(List.of(false, true), List.of(first.isPaused, second.isPaused));
     }
 
     @Test
