@@ -65,15 +65,23 @@ final class Limits {
 
     static void check(CommitOffsets request) {
         checkSimpleGroup(request.group());
-        request.member()
-                .ifPresent(member -> nameProblem("member id", member.id()).ifPresent(problem -> {
-                    throw invalid(problem);
-                }));
+        request.member().ifPresent(Limits::check);
         if (request.offsets().size() > MAX_OFFSETS) {
             throw invalid("commit of " + request.offsets().size() + " offsets: at most " + MAX_OFFSETS
                     + " are allowed; split it");
         }
         request.offsets().forEach(Limits::checkOffset);
+    }
+
+    /** After a session timeout, librdkafka drops its member id but keeps its generation. Kafka answers that the member is unknown. */
+    private static void check(CommitOffsets.Member member) {
+        if (member.id().isEmpty() && member.epoch() >= 0) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_MEMBER, "the commit has an epoch but no member id: join again");
+        }
+        nameProblem("member id", member.id()).ifPresent(problem -> {
+            throw invalid(problem);
+        });
     }
 
     static void check(DeleteOffsets request) {

@@ -73,6 +73,13 @@ final class GroupOffsetsTest {
     }
 
     @Test
+    void aMemberThatHasDroppedItsIdButNotItsEpochIsUnknown() {
+        int epoch = world.join("a", "t").memberEpoch();
+        failure(ErrorCode.UNKNOWN_MEMBER, world.commit(member("", epoch), ZERO, 6));
+        failure(ErrorCode.INVALID_REQUEST, world.commit(member("", -1), ZERO, 6));
+    }
+
+    @Test
     void aCommitThatTheEpochOvertookCountsForWhatTheMemberStillHolds() {
         world.join("a", "t");
         world.join("b", "t");
