@@ -44,8 +44,16 @@ final class LayersTest {
     /** Starts the kernel. It uses no layer above {@code extension}, and only {@link Broker} uses it. */
     private static final String LIFECYCLE = "lifecycle";
 
-    /** The packages of these modules refer to each other. Add no module here. */
-    private static final Set<String> WITH_CYCLES = Set.of("api", "cli", "client", "consensus-jgroups");
+    /** These uses close cycles through released packages, whose classes cannot move. Add no use here. */
+    private static final Set<String> RELEASED_CYCLES = Set.of(
+            "io.gokafka.api.security uses io.gokafka.api.request",
+            "io.gokafka.api.tls uses io.gokafka.api.request",
+            "io.gokafka.api.tls uses io.gokafka.api.security",
+            "io.gokafka.client uses io.gokafka.client.cluster",
+            "io.gokafka.client uses io.gokafka.client.consumer",
+            "io.gokafka.client uses io.gokafka.client.producer",
+            "io.gokafka.client uses io.gokafka.client.transaction",
+            "io.gokafka.consensus.jgroups.stack uses io.gokafka.consensus.jgroups");
 
     private static final Pattern COMMENT_OR_TEXT =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\\n])*+\"|'\\\\?.'|//[^\\n]*|/\\*.*?\\*/");
@@ -101,11 +109,10 @@ final class LayersTest {
     void packagesFormNoCycle() {
         Map<String, Map<String, String>> uses = new TreeMap<>();
         for (Source source : SOURCES) {
-            if (!WITH_CYCLES.contains(source.module())) {
-                source.uses()
-                        .forEach(used -> uses.computeIfAbsent(source.inPackage(), _ -> new TreeMap<>())
-                                .putIfAbsent(used, source.file()));
-            }
+            source.uses().stream()
+                    .filter(used -> !RELEASED_CYCLES.contains(source.inPackage() + " uses " + used))
+                    .forEach(used -> uses.computeIfAbsent(source.inPackage(), _ -> new TreeMap<>())
+                            .putIfAbsent(used, source.file()));
         }
         assertEquals(
                 Optional.empty(),
