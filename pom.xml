@@ -103,7 +103,7 @@
 
     <!-- Tests with this JUnit tag are left to the profile "long". -->
     <excludedGroups>long</excludedGroups>
-    <test.jvm>-Xmx1g -XX:+UseSerialGC -Djava.net.preferIPv4Stack=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
+    <test.jvm>-Xmx1g -XX:+UseSerialGC -Djava.net.preferIPv4Stack=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties"</test.jvm>
 
     <!--
       Left out of -Xlint:all:

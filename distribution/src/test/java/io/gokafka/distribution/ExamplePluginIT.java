@@ -11,13 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The plugin of {@code examples/storage-sqlite}, as its own build has made it, in the image: the README's tour on it. That build stands
- * apart, so these are passed over where it was not run; {@code .ci/run} runs it first.
+ * apart, so these are passed over where it was not run; {@code .ci/run --long} runs it first.
  */
+@Tag("long")
 class ExamplePluginIT {
     private static final Path PLUGINS = Path.of("../examples/storage-sqlite/target/plugins")
             .toAbsolutePath()

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class TourIT {
     }
 
     @Test
+    @Tag("long")
     void everythingIsThereAfterAllBrokersWereStoppedAndStarted() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory)) {
             run("topics", "create", "orders", "--partitions", "6", "--bootstrap-server", cluster.bootstrap());
@@ -84,6 +86,7 @@ class TourIT {
     }
 
     @Test
+    @Tag("long")
     void aBrokerIsTakenOutAndItsReplicasMoveToTheOthers() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory)) {
             String bootstrap = cluster.bootstrap();
