@@ -15,6 +15,9 @@ import java.util.Optional;
  * {@link #settings} is enough to choose the plugins, and {@link #resolve} checks everything once their keys are known. Immutable.
  */
 public final class LoadedConfig {
+    /** The prefix of the system properties by which the launcher lowers defaults under a memory limit. */
+    private static final String FITTED_DEFAULT = "gokafka.default.";
+
     private final Map<String, Entry> file;
     private final Map<String, String> environment;
     private final Map<String, Entry> command;
@@ -86,6 +89,12 @@ public final class LoadedConfig {
             }
         }
         entries.putAll(command);
+        for (ConfigKey<?> key : known) {
+            String fitted = System.getProperty(FITTED_DEFAULT + key.name());
+            if (fitted != null) {
+                entries.putIfAbsent(key.name(), new Entry(fitted, "the default under this memory limit"));
+            }
+        }
         return entries;
     }
 

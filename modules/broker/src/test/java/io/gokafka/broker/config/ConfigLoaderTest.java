@@ -151,11 +151,28 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void aDefaultOfTheLauncherHoldsOnlyForAKnownKeyThatIsNotSet() {
+        String property = "gokafka.default." + PLUGIN_KEY.name();
+        System.setProperty(property, "true");
+        try {
+            LoadedConfig nothingSet = ConfigLoader.load(Optional.empty(), Map.of(), Map.of());
+            assertTrue(nothingSet.resolve(withPluginKey()).get(PLUGIN_KEY));
+            assertEquals(Map.of(), nothingSet.resolve(BrokerKeys.all()).values());
+
+            LoadedConfig set = ConfigLoader.load(Optional.empty(), Map.of(), Map.of(PLUGIN_KEY.name(), "false"));
+            assertEquals(false, set.resolve(withPluginKey()).get(PLUGIN_KEY));
+        } finally {
+            System.clearProperty(property);
+        }
+    }
+
+    @Test
     void variablesOfTheLauncherOfKubernetesAndOfOthersAreNoSettings() {
         Map<String, String> environment = Map.of(
                 "GOKAFKA_HOME", "/opt/gokafka",
                 "GOKAFKA_JVM_OPTS", "-Xmx1g",
                 "GOKAFKA_HEAP", "1g",
+                "GOKAFKA_MEMORY", "2g",
                 "GOKAFKA_SERVICE_HOST", "10.0.0.1",
                 "GOKAFKA_SERVICE_PORT_GRPC", "9092",
                 "GOKAFKA_PORT", "tcp://10.0.0.1:9092",

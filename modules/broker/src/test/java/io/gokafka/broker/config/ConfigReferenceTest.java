@@ -41,7 +41,7 @@ class ConfigReferenceTest {
         3. The **environment**: `GOKAFKA_` and the key in upper case, with `_` for `-` and `.`. So `GOKAFKA_GRPC_ADDR` sets `grpc-addr`.
         4. The **command line**: `--set KEY=VALUE`, and then flags such as `--id`.
 
-        An unknown key or an invalid value stops the start. These variables are not settings: `GOKAFKA_HEAP`, `GOKAFKA_JVM_OPTS`,
+        An unknown key or an invalid value stops the start. These variables are not settings: `GOKAFKA_HEAP`, `GOKAFKA_MEMORY`, `GOKAFKA_JVM_OPTS`,
         `GOKAFKA_HOME`, `GOKAFKA_CONFIG`, `GOKAFKA_BOOTSTRAP_SERVER`, `GOKAFKA_DEBUG`, and those that Kubernetes sets for a service.
         A plugin's keys exist only while `storage`, `consensus` or `transports` selects the plugin.
 

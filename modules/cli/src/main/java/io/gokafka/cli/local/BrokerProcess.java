@@ -63,6 +63,7 @@ public final class BrokerProcess {
             NewBroker.check(config, source, data);
             log.log(System.Logger.Level.INFO, "configuration: {0}; data: {1}", source, data);
         });
+        MemoryLimit.current().ifPresent(limit -> limit.log(Runtime.getRuntime().maxMemory()));
         Plugins plugins = Plugins.discover(Installation.current().pluginFolders(config.settings()));
         Broker broker = Broker.start(config, plugins);
         Duration handover = BrokerConfig.from(config.settings()).shutdownTimeout();

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,15 +38,19 @@ final class ChildBroker {
     /**
      * Starts it.
      *
+     * @param environment variables beside those of this process
      * @param output receives each line that it writes
      * @throws IOException when there can be no such process
      */
-    static ChildBroker start(Path launcher, Node node, List<String> further, Consumer<String> output)
+    static ChildBroker start(
+            Path launcher, Node node, List<String> further, Map<String, String> environment, Consumer<String> output)
             throws IOException {
         List<String> command = new ArrayList<>();
         command.add(launcher.toString());
         command.addAll(node.arguments(further));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        Process process = builder.start();
         process.getOutputStream().close();
         AtomicBoolean saidReady = new AtomicBoolean();
         Thread pump = Thread.ofVirtual()

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -102,12 +103,14 @@ public final class LocalCluster {
     private void launch(List<Node> which, List<String> joining) throws IOException {
         List<String> arguments = new ArrayList<>(joining);
         arguments.addAll(further);
+        Map<String, String> environment =
+                MemoryLimit.current().map(limit -> limit.sharedBy(nodes.size())).orElse(Map.of());
         for (Node node : which) {
             synchronized (children) {
                 if (stopping) {
                     return;
                 }
-                children.add(ChildBroker.start(launcher, node, arguments, line -> tell(node.id(), line)));
+                children.add(ChildBroker.start(launcher, node, arguments, environment, line -> tell(node.id(), line)));
             }
         }
     }

@@ -70,7 +70,12 @@ public final class CatchUpBudget {
 
     /** Of so many bytes for each broker. */
     public CatchUpBudget(int size) {
-        this(size, Runtime.getRuntime().maxMemory() / 4);
+        this(size, shareOf(Runtime.getRuntime().maxMemory()));
+    }
+
+    /** A quarter of the heap. A heap below 256 MiB gives less, because a broker needs its first 64 MiB for other things. */
+    static long shareOf(long heapBytes) {
+        return Math.min(heapBytes / 4, Math.max(4 << 20, (heapBytes - (64 << 20)) / 3));
     }
 
     /** @param mostCached bytes that the {@link TailCache}s of all groups may take together, and as many for entries that wait for their commit */

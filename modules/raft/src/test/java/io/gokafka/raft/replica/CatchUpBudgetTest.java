@@ -64,6 +64,14 @@ class CatchUpBudgetTest {
     }
 
     @Test
+    void aSmallHeapGivesLessThanAQuarterToCaches() {
+        assertEquals(128 << 20, CatchUpBudget.shareOf(512 << 20));
+        assertEquals(64 << 20, CatchUpBudget.shareOf(256 << 20));
+        assertEquals(12 << 20, CatchUpBudget.shareOf(100 << 20));
+        assertEquals(4 << 20, CatchUpBudget.shareOf(64 << 20));
+    }
+
+    @Test
     void allGroupsTogetherSendNoMoreThanHasRoomAndAllAreServed() {
         List<Bench> groups = List.of(leading(), leading(), leading());
         for (int round = 0; round < 60; round++) {
