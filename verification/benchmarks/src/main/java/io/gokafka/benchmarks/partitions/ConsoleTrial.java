@@ -51,7 +51,7 @@ record ConsoleTrial(Peer peer, int topics, ObjDoubleConsumer<String> figures) {
     }
 
     private void createTopics(Admin admin) throws InterruptedException, ExecutionException {
-        short replicas = (short) peer.nodes().size();
+        short replicas = peer.replicationFactor();
         for (List<Integer> some : windows(topics)) {
             admin.createTopics(some.stream()
                             .map(number -> new NewTopic("many-" + number, 1, replicas))

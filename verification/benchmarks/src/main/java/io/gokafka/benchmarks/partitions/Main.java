@@ -21,10 +21,12 @@ import java.util.logging.LogManager;
 public final class Main implements Command.Options {
     private static final String CONTENDER = "gokafka";
 
-    @Parameter(names = "--brokers", description = "1, which is killed and started again, or 3, of which one is killed")
+    @Parameter(
+            names = "--brokers",
+            description = "1, which is killed and started again, or 3 to 9, of which one is killed")
     private int brokers = 1;
 
-    @Parameter(names = "--partitions", description = "how many; every broker has a replica of each")
+    @Parameter(names = "--partitions", description = "how many; each has three replicas, or one on one broker")
     private int partitions = 10_000;
 
     @Parameter(names = "--rounds", description = "how often all is repeated with new brokers; medians are printed")
@@ -63,8 +65,8 @@ public final class Main implements Command.Options {
 
     @Override
     public void check() {
-        if (brokers != 1 && brokers != 3) {
-            throw new ParameterException("--brokers must be 1 or 3, not " + brokers);
+        if (brokers != 1 && (brokers < 3 || brokers > 9)) {
+            throw new ParameterException("--brokers must be 1, or 3 to 9, not " + brokers);
         }
         if (partitions < 1 || rounds < 1 || idleSeconds < 1) {
             throw new ParameterException("--partitions, --rounds and --idle-seconds must be 1 or more");

@@ -42,8 +42,8 @@ record Trial(Peer peer, int partitions, ObjDoubleConsumer<String> figures) {
 
     private void create() throws IOException, InterruptedException, ExecutionException {
         List<NewTopic> topics = IntStream.iterate(0, first -> first < partitions, first -> first + PER_TOPIC)
-                .mapToObj(first -> new NewTopic(topicOf(first), Math.min(PER_TOPIC, partitions - first), (short)
-                        peer.nodes().size()))
+                .mapToObj(first ->
+                        new NewTopic(topicOf(first), Math.min(PER_TOPIC, partitions - first), peer.replicationFactor()))
                 .toList();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", peer.bootstrap()))) {
             Duration cpu = peer.cpu();

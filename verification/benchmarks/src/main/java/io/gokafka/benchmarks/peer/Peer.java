@@ -20,7 +20,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 
 /**
- * A cluster that speaks the Kafka protocol, on free ports of this machine: one broker, or three.
+ * A cluster that speaks the Kafka protocol, on free ports of this machine.
  *
  * <p><b>Lifecycle.</b> Ends with {@link #close}. <b>Threading.</b> For one thread.
  */
@@ -68,6 +68,11 @@ public final class Peer implements AutoCloseable {
     /** Its brokers. */
     public List<Node> nodes() {
         return nodes;
+    }
+
+    /** Three, or the number of brokers if that is less. */
+    public short replicationFactor() {
+        return (short) Math.min(3, nodes.size());
     }
 
     /** CPU time of all brokers since their last start. */
