@@ -40,7 +40,12 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "Nothing can be created or changed. Start a majority of the brokers."
+          summary: "Nothing can be created or changed. Start a majority of the brokers. Only if their data is lost for good, see 'gokafka help storage recover'."
+      - alert: GokafkaSecondCluster
+        expr: max by (job) (increase(gokafka_other_cluster_answers_total[5m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Another cluster answers at an address of this one, and clients may write to it. The brokers' logs name the address."
       - alert: GokafkaPartitionsWithoutLeader
         expr: min by (job) (gokafka_cluster_partitions_without_leader) > 0
         for: 1m

@@ -1,7 +1,7 @@
 # For `promtool test rules`. Each case lists all alerts that fire.
 rule_files: [../../image/monitoring/alerts.yml]
 tests:
-  - name: a rolling restart of three brokers, and a group whose records were deleted long ago
+  - name: a rolling restart of three brokers, a long move, and a group whose records were deleted long ago
     interval: 1m
     input_series:
       - {series: 'gokafka_build_info{job="k",instance="a"}', values: 1x30}
@@ -14,6 +14,8 @@ tests:
       - {series: 'gokafka_consumergroup_deleted_unread{job="k",instance="a"}', values: 990x30}
       - {series: 'jvm_memory_used_bytes{job="k",instance="a",area="heap"}', values: 95x14 30 95x6 30 95x6}
       - {series: 'jvm_memory_max_bytes{job="k",instance="a",area="heap"}', values: 100x30}
+      - {series: 'gokafka_cluster_partitions_moving{job="k",instance="a"}', values: 1x30}
+      - {series: 'gokafka_cluster_move_left_bytes{job="k",instance="a"}', values: 500-10x30}
       # Another program, which is not ours to judge.
       - {series: 'process_start_time_seconds{job="other",instance="x"}', values: 1+1x30}
     promql_expr_test:
@@ -43,6 +45,10 @@ tests:
       - {series: 'gokafka_cluster_metadata_has_leader{job="k",instance="a"}', values: 0x30}
       - {series: 'gokafka_cluster_partitions_without_leader{job="k",instance="a"}', values: 5x30}
       - {series: 'gokafka_cluster_partitions_under_replicated{job="k",instance="a"}', values: 5x30}
+      - {series: 'gokafka_other_cluster_answers_total{job="k",instance="a"}', values: 0+6x30}
+      - {series: 'gokafka_cluster_partitions_moving{job="k",instance="a"}', values: 1x30}
+      - {series: 'gokafka_cluster_move_left_bytes{job="k",instance="a"}', values: 500x30}
+      - {series: 'gokafka_cluster_topics_uneven{job="k",instance="a"}', values: 1x30}
       - {series: 'gokafka_elections_won_total{job="k",instance="a"}', values: 0+1x40}
       - {series: 'gokafka_brokers_lost_total{job="k",instance="a"}', values: 0+1x30}
       - {series: 'process_start_time_seconds{job="k",instance="a"}', values: 1x9 2x9 3x4 4x5}
@@ -66,3 +72,6 @@ tests:
           - {labels: '{alertname="GokafkaPartitionsWithoutLeader"}', value: 1}
           - {labels: '{alertname="GokafkaRecordsDeletedUnread"}', value: 1}
           - {labels: '{alertname="GokafkaReplicasMissing"}', value: 1}
+          - {labels: '{alertname="GokafkaSecondCluster"}', value: 1}
+          - {labels: '{alertname="GokafkaMovesStandStill"}', value: 1}
+          - {labels: '{alertname="GokafkaReplicationFactorsUneven"}', value: 1}

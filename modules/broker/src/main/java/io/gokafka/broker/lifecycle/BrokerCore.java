@@ -41,6 +41,7 @@ import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.partition.TableBudget;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.peer.LevelUpgrade;
+import io.gokafka.broker.peer.OtherClusters;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.request.ConfigDescription;
@@ -148,7 +149,7 @@ final class BrokerCore implements AutoCloseable {
                         peers.transport(),
                         connections,
                         config.joinAddresses(),
-                        watchLostBrokers(directory)));
+                        watchLostBrokers(directory, cluster.otherClusters())));
         ThrottleUpdates.start(
                 config.id(), metadata, consensus, plugins.settings().get(LimitKeys.MOVE_RATE));
 
@@ -280,7 +281,7 @@ final class BrokerCore implements AutoCloseable {
     }
 
     /** Returns where the brokers were that a recovery left out. */
-    private Supplier<Map<BrokerId, HostPort>> watchLostBrokers(DataDirectory directory) {
+    private Supplier<Map<BrokerId, HostPort>> watchLostBrokers(DataDirectory directory, OtherClusters others) {
         Optional<LostBrokers> lost = LostBrokers.read(directory.path());
         if (lost.isEmpty()) {
             return Map::of;
@@ -292,7 +293,11 @@ final class BrokerCore implements AutoCloseable {
                 peers.transport(),
                 new Inquiry(connections),
                 InstantSource.system());
-        parts.add("lost brokers", Worker.start("lost-brokers", LostBrokerWatch.INTERVAL, watch::look));
+        parts.add("lost brokers", Worker.start("lost-brokers", LostBrokerWatch.INTERVAL, () -> {
+            if (watch.look()) {
+                others.answered();
+            }
+        }));
         return watch::addresses;
     }
 

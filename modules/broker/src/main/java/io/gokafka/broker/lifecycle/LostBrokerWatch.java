@@ -66,7 +66,8 @@ final class LostBrokerWatch {
         return addresses;
     }
 
-    void look() throws InterruptedException {
+    /** Returns whether a lost broker serves another copy of the cluster. */
+    boolean look() throws InterruptedException {
         Map<BrokerId, Metadata.Result> answers = inquiry.ask(addresses(), OF_NO_TOPIC);
         Set<BrokerId> serving = new TreeSet<>();
         addresses().forEach((broker, address) -> { // asked again: a new broker may have joined there meanwhile
@@ -82,6 +83,7 @@ final class LostBrokerWatch {
             }
         });
         reported = serving;
+        return !serving.isEmpty();
     }
 
     private boolean isOfMember(HostPort address) {

@@ -115,8 +115,11 @@ final class MemberContacts implements AutoCloseable {
         } else if (answer.clusterId().isPresent()
                 && !ClusterGeneration.isRecoveryBetween(
                         clusterId, answer.clusterId().get()) // see RecoveryFence
-                && !expected.equals(self)
-                && foreign.add(address)) {
+                && !expected.equals(self)) {
+            cluster.otherClusters().answered();
+            if (!foreign.add(address)) {
+                return;
+            }
             LOG.log(
                     Level.WARNING,
                     "{0} is the address of the member {1}, but the broker there belongs to cluster {2}. If that broker"

@@ -20,6 +20,7 @@ import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.peer.OtherClusters;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicSetting;
 import java.time.Duration;
@@ -43,6 +44,7 @@ public final class ClusterDirectory {
     private final ClusterMetadata metadata;
     private final HostedPartitions hosted;
     private final Consensus consensus;
+    private final OtherClusters otherClusters = new OtherClusters();
 
     /** Makes one. */
     public ClusterDirectory(
@@ -79,6 +81,11 @@ public final class ClusterDirectory {
     /** The feature level that the cluster uses, as far as this broker has heard. */
     public FeatureLevel level() {
         return metadata.image().level();
+    }
+
+    /** The signs of another cluster at this cluster's addresses. */
+    public OtherClusters otherClusters() {
+        return otherClusters;
     }
 
     /** The members. */

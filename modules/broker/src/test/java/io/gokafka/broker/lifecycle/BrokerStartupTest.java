@@ -12,13 +12,20 @@ import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.datadir.IdentityFile;
+import io.gokafka.broker.fake.Logged;
 import io.gokafka.broker.feature.BuiltInFeatures;
+import io.gokafka.broker.feature.management.incident.IncidentWatch;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.FreePorts;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -60,6 +67,24 @@ final class BrokerStartupTest {
         }
         other.close();
         ready("node2", raft, "join-addr", address(other, "grpc")); // nobody answers there any more
+    }
+
+    @Test
+    void aMemberThatIsGoneIsLoggedAndAnotherClusterAtItsAddressIsCounted() {
+        int otherRaft = FreePorts.next();
+        ready("other", otherRaft).close();
+        RunningBroker first = ready("node1", FreePorts.next());
+        String taken = "127.0.0.1:" + FreePorts.next();
+        try (Logged logged = Logged.of(IncidentWatch.class)) {
+            ready("node2", FreePorts.next(), "join-addr", address(first, "grpc"), "grpc-addr", taken)
+                    .close();
+            Await.until("the loss is logged", () -> logged.count("broker node2 is unreachable") > 0);
+        }
+        assertEquals(0, metric(first, "gokafka_other_cluster_answers_total"));
+
+        ready("other", otherRaft, "grpc-addr", taken);
+        Await.until("the other cluster is counted", () -> metric(first, "gokafka_other_cluster_answers_total") > 0);
+        assertTrue(metric(first, "gokafka_brokers_lost_total") > 0);
     }
 
     @Test
@@ -145,6 +170,20 @@ final class BrokerStartupTest {
                 ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, BuiltInFeatures.all(), "test");
         brokers.add(broker);
         return broker;
+    }
+
+    private static long metric(RunningBroker broker, String name) {
+        URI page = URI.create("http://" + address(broker, BrokerInfo.HTTP) + "/metrics");
+        try (InputStream in = page.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(name + " "))
+                    .mapToLong(line -> Long.parseLong(line.substring(name.length() + 1)))
+                    .findFirst()
+                    .orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String address(RunningBroker broker, String endpoint) {

@@ -111,7 +111,8 @@ public final class ManagementFeature implements BrokerFeature {
                     usage,
                     security,
                     kernel.reports()::electionsWon,
-                    new IncidentMetrics(incidents, pauses, groups));
+                    new IncidentMetrics(
+                            incidents, pauses, groups, kernel.directory().otherClusters()));
             context.addRoutes(new Site(settings, backend(kernel, surveyor, clock), metrics)::answer);
         }
 

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.management.incident;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.broker.text.RecoveryAdvice;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
@@ -77,9 +78,10 @@ final class IncidentLog {
         int reached = voters.size() - missing.size();
         String state = "the metadata has no leader, so nothing can be created or changed; this broker reaches "
                 + reached + " of its " + Words.count(voters.size(), "voter");
-        return reached > voters.size() / 2
+        String advised = reached > voters.size() / 2
                 ? state + ", which is a majority. Look at the disks and logs of " + Words.names(voters)
                 : state + ", which is no majority. Start or reconnect " + Words.names(missing);
+        return advised + ". " + RecoveryAdvice.LAST_RESORT;
     }
 
     private void offline(PartitionCensus.Result partitions, long now) {

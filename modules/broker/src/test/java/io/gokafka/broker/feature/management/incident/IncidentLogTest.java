@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.broker.text.RecoveryAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,7 +68,7 @@ final class IncidentLogTest {
                 200,
                 "WARNING broker b is unreachable (stopped, frozen or cut off); this broker reaches 1 of 3 brokers",
                 "WARNING the metadata has no leader, so nothing can be created or changed; this broker reaches 1 of its"
-                        + " 3 voters, which is no majority. Start or reconnect b, c",
+                        + " 3 voters, which is no majority. Start or reconnect b, c. " + RecoveryAdvice.LAST_RESORT,
                 "WARNING 6 of 6 partitions are offline (without a leader): t-0, t-1, t-2 and others;"
                         + " replicas are missing on b (6), c (6)");
         reachable.addAll(ALL);
