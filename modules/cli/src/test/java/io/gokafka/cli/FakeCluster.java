@@ -65,6 +65,7 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
     private final Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
     private final Map<Class<?>, Function<Request<?>, Response>> scripted = new HashMap<>();
     private final List<Request<?>> asked = new ArrayList<>();
+    private final List<BrokerId> voters = new ArrayList<>(List.of(ID));
     private boolean down;
     private Optional<BrokerId> metadataLeader = Optional.of(ID);
 
@@ -113,6 +114,12 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
         return answering(ListReassignments.class, _ -> {
             throw new RequestException(ErrorCode.NO_LEADER, "the cluster's metadata has no leader at the moment");
         });
+    }
+
+    /** These members vote on the metadata too. */
+    FakeCluster withFurtherVoters(BrokerId... more) {
+        voters.addAll(List.of(more));
+        return this;
     }
 
     /** From now on nothing answers. */
@@ -201,7 +208,7 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
         List<Metadata.Topic> known = topics.values().stream()
                 .filter(t -> request.allTopics() || request.topics().contains(t.name()))
                 .toList();
-        return new Metadata.Result("cluster-1", brokers, metadataLeader, List.of(ID), known, Map.of());
+        return new Metadata.Result("cluster-1", brokers, metadataLeader, voters, known, Map.of());
     }
 
     private CreateTopic.Result create(CreateTopic request) {

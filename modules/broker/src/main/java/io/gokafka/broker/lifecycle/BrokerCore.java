@@ -17,6 +17,7 @@ import io.gokafka.broker.datadir.LostBrokers;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.hosting.CompactionSchedule;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.PartitionFactory;
@@ -61,7 +62,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -137,9 +137,12 @@ final class BrokerCore implements AutoCloseable {
             String version) {
         ClusterDirectory cluster = new ClusterDirectory(config.id(), identity.clusterId(), metadata, hosted, consensus);
         status.wire(cluster, metadata, hosted);
+        router.explainStart(status::waitsForMajority);
         topics.adviseBy(cluster);
         parts.add("fencing", new Fencing(directory, identity.clusterId(), metadata, consensus, answers, running));
         openMetadata(directory, running);
+        Optional<LostBrokerWatch> lost =
+                LostBrokers.read(directory.path()).map(found -> watch(found, cluster.otherClusters()));
         parts.add(
                 "member contacts",
                 new MemberContacts(
@@ -149,7 +152,7 @@ final class BrokerCore implements AutoCloseable {
                         peers.transport(),
                         connections,
                         config.joinAddresses(),
-                        watchLostBrokers(directory, cluster.otherClusters())));
+                        () -> lost.map(LostBrokerWatch::addresses).orElse(Map.of())));
         ThrottleUpdates.start(
                 config.id(), metadata, consensus, plugins.settings().get(LimitKeys.MOVE_RATE));
 
@@ -161,6 +164,7 @@ final class BrokerCore implements AutoCloseable {
                 new BrokerSettings(plugins.settings(), plugins.keys()),
                 plugins.names());
         FeatureContext installed = new FeatureContext(kernel);
+        lost.ifPresent(watch -> installed.provide(LostBrokersInService.class, watch));
         features.install(installed);
         LostBrokerRequests.refuse(kernel);
 
@@ -280,14 +284,9 @@ final class BrokerCore implements AutoCloseable {
         });
     }
 
-    /** Returns where the brokers were that a recovery left out. */
-    private Supplier<Map<BrokerId, HostPort>> watchLostBrokers(DataDirectory directory, OtherClusters others) {
-        Optional<LostBrokers> lost = LostBrokers.read(directory.path());
-        if (lost.isEmpty()) {
-            return Map::of;
-        }
+    private LostBrokerWatch watch(LostBrokers lost, OtherClusters others) {
         LostBrokerWatch watch = new LostBrokerWatch(
-                lost.get(),
+                lost,
                 identity.clusterId(),
                 metadata::image,
                 peers.transport(),
@@ -298,7 +297,7 @@ final class BrokerCore implements AutoCloseable {
                 others.answered();
             }
         }));
-        return watch::addresses;
+        return watch;
     }
 
     /** Only a start sets a storage aside, before this. */

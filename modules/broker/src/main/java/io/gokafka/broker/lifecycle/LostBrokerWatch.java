@@ -5,10 +5,12 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.datadir.LostBrokers;
+import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.metadata.ClusterImage;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,9 +22,9 @@ import java.util.function.Supplier;
  * Warns when a broker that a recovery left out serves clients again. Earlier versions have no {@link RecoveryFence}, so only an operator can
  * stop such a broker.
  *
- * <p>Threading: {@link #look} is for one worker, {@link #addresses} for any thread.
+ * <p>Threading: {@link #look} is for one worker, the other methods for any thread.
  */
-final class LostBrokerWatch {
+final class LostBrokerWatch implements LostBrokersInService {
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final System.Logger LOG = System.getLogger(LostBrokerWatch.class.getName());
@@ -37,7 +39,7 @@ final class LostBrokerWatch {
     private final String transport;
     private final Inquiry inquiry;
     private final InstantSource clock;
-    private Set<BrokerId> reported = Set.of();
+    private volatile Set<BrokerId> reported = Set.of();
 
     /** @param clusterId the whole id of the recovered cluster */
     LostBrokerWatch(
@@ -66,6 +68,11 @@ final class LostBrokerWatch {
         return addresses;
     }
 
+    @Override
+    public Set<BrokerId> serving() {
+        return reported;
+    }
+
     /** Returns whether a lost broker serves another copy of the cluster. */
     boolean look() throws InterruptedException {
         Map<BrokerId, Metadata.Result> answers = inquiry.ask(addresses(), OF_NO_TOPIC);
@@ -82,7 +89,7 @@ final class LostBrokerWatch {
                         address);
             }
         });
-        reported = serving;
+        reported = Collections.unmodifiableSet(serving);
         return !serving.isEmpty();
     }
 

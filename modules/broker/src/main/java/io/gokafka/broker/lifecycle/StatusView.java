@@ -87,13 +87,18 @@ final class StatusView implements StatusSource {
                 && from.metadata.leader().isEmpty()) {
             return new Readiness.NotReady(RecoveryAdvice.NO_LEADER);
         }
-        if (readiness instanceof Readiness.NotReady(String why)
-                && from != null
-                && from.metadata.leader().isEmpty()
-                && System.nanoTime() - startedAt > USUAL_START.toNanos()) {
+        if (readiness instanceof Readiness.NotReady(String why) && waitsForMajority()) {
             return new Readiness.NotReady(why + ": " + RecoveryAdvice.NO_LEADER);
         }
         return readiness instanceof Readiness.Ready && from != null ? new Readiness.Ready(remarks(from)) : readiness;
+    }
+
+    /** Whether the metadata has no leader, although a usual start would be over by now. */
+    boolean waitsForMajority() {
+        Sources from = sources;
+        return from != null
+                && from.metadata.leader().isEmpty()
+                && System.nanoTime() - startedAt > USUAL_START.toNanos();
     }
 
     /** Which partitions do not work here that should: other brokers may have them, so this one is of use all the same. */

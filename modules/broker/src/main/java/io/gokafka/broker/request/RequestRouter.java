@@ -9,6 +9,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.broker.hosting.MissingFeature;
+import io.gokafka.broker.text.RecoveryAdvice;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ public final class RequestRouter implements Requests {
     private final Map<Class<?>, Handler<?, ?>> early = new ConcurrentHashMap<>();
     private volatile @Nullable Failures failures;
     private volatile Supplier<List<Feature>> features = List::of;
+    private volatile BooleanSupplier waitsForMajority = () -> false;
     private boolean closed;
     private volatile String refusal = "the broker is starting up; try again in a moment";
 
@@ -91,6 +94,11 @@ public final class RequestRouter implements Requests {
         features = source;
     }
 
+    /** Sets who knows whether the start waits for a majority of the metadata's voters, which refusals then say. Must not block. */
+    public void explainStart(BooleanSupplier waits) {
+        waitsForMajority = waits;
+    }
+
     /** Serves requests from now on. */
     public synchronized void open(Failures mapping) {
         if (!closed) {
@@ -101,6 +109,7 @@ public final class RequestRouter implements Requests {
     /** Refuses requests from now on. */
     public synchronized void close() {
         closed = true;
+        waitsForMajority = () -> false;
         refusal = "the broker is shutting down; ask another one";
         failures = null;
     }
@@ -163,7 +172,9 @@ public final class RequestRouter implements Requests {
         } catch (RequestException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return CompletableFuture.failedFuture(new RequestException(ErrorCode.UNAVAILABLE, refusal));
+        return CompletableFuture.failedFuture(new RequestException(
+                ErrorCode.UNAVAILABLE,
+                waitsForMajority.getAsBoolean() ? "the broker is starting up: " + RecoveryAdvice.NO_LEADER : refusal));
     }
 
     @SuppressWarnings("unchecked") // add() pairs each kind with a handler of its type

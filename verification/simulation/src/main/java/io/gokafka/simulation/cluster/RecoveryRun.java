@@ -1,6 +1,8 @@
 package io.gokafka.simulation.cluster;
 
+import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.broker.datadir.RecoveryFile;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 /**
@@ -83,6 +86,7 @@ public final class RecoveryRun implements Runs {
             throw new Violation("clients are told another cluster id");
         }
 
+        expectOldProofRefused(cluster, survivors.getFirst());
         expectFenced(lost.subList(0, 1 + cluster.chance().below(LOST)));
         for (Machine machine : lost) {
             machine.replaceDisk();
@@ -132,6 +136,21 @@ public final class RecoveryRun implements Runs {
             }
             machine.disk().crash();
             Story.tell(() -> machine + " is recovered");
+        }
+    }
+
+    /** Lost brokers of earlier versions are not fenced, and send their requests with proofs of the old secret. */
+    private static void expectOldProofRefused(Cluster cluster, Machine survivor) throws InterruptedException {
+        try {
+            new NativeCalls(cluster, Cluster.OPERATOR)
+                    .broker(survivor.address(Machine.NATIVE_PORT))
+                    .submit(OF_CLUSTER, new RequestContext("__broker", "broker", BrokerProof.of(new byte[32])))
+                    .get();
+            throw new Violation(survivor + " answers a lost broker");
+        } catch (ExecutionException e) {
+            if (!String.valueOf(e.getMessage()).contains("outdated secret")) {
+                throw new Violation(survivor + " refuses a lost broker for another reason", e);
+            }
         }
     }
 

@@ -14,6 +14,7 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.MonitoringKeys;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.management.console.Backend;
 import io.gokafka.broker.feature.management.console.ClusterRequests;
@@ -34,6 +35,7 @@ import io.gokafka.broker.security.access.FeatureRules;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The console and its API, metrics, the survey of the cluster, the log of incidents, and log levels. The settings are the {@link MonitoringKeys}; every broker knows them,
@@ -85,7 +87,14 @@ public final class ManagementFeature implements BrokerFeature {
             InstantSource clock = InstantSource.system();
             GroupUsage groups = context.find(GroupUsage.class).orElse(List::of);
             LocalUsage usage = new LocalUsage(
-                    kernel.version(), kernel.hosted(), groups, kernel.space(), meters::traffic, security, clock);
+                    kernel.version(),
+                    kernel.hosted(),
+                    groups,
+                    kernel.space(),
+                    meters::traffic,
+                    security,
+                    context.find(LostBrokersInService.class).orElse(Set::of),
+                    clock);
             Surveyor surveyor = new Surveyor(
                     new Surveyor.Sources(
                             kernel.self(), kernel.metadata(), kernel.directory(), usage, kernel.peers(), clock),

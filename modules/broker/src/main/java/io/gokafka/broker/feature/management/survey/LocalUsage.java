@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.management.survey;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.disk.DiskSpace;
+import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.partition.HostedPartition;
@@ -27,6 +28,7 @@ public final class LocalUsage {
     private final DiskSpace space;
     private final Supplier<Map<String, DescribeUsage.Traffic>> traffic;
     private final BrokerSecurity security;
+    private final LostBrokersInService lost;
     private final InstantSource clock;
 
     /** Takes where the figures come from. */
@@ -37,7 +39,9 @@ public final class LocalUsage {
             DiskSpace space,
             Supplier<Map<String, DescribeUsage.Traffic>> traffic,
             BrokerSecurity security,
+            LostBrokersInService lost,
             InstantSource clock) {
+        this.lost = lost;
         this.version = version;
         this.hosted = hosted;
         this.groups = groups;
@@ -101,6 +105,9 @@ public final class LocalUsage {
             warnings.add("Other machines reach it without TLS or a login: "
                     + String.join(", ", security.openPorts().all()) + ". See 'gokafka secure init'.");
         }
+        lost.serving()
+                .forEach(broker -> warnings.add("It has found broker " + broker + ", which 'gokafka storage recover'"
+                        + " left out, serving clients from old data. Stop broker " + broker + "."));
         return warnings;
     }
 }
