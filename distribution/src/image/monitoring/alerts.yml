@@ -35,6 +35,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The heap of {{ $labels.instance }} stays nearly full. Raise its memory limit, or GOKAFKA_HEAP."
+      - alert: GokafkaRepairBlocked
+        expr: max by (job) (gokafka_cluster_repair_blocked) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The replicas of a dead broker cannot be made again. 'gokafka status' says why."
+      - alert: GokafkaBrokerLeftDrained
+        expr: max by (job) (gokafka_cluster_brokers_drained) > 0
+        for: 4h
+        labels: {severity: warning}
+        annotations:
+          summary: "A drained broker is not repaired, and balance waits. After the maintenance, run 'gokafka brokers drain ID --cancel'."
       - alert: GokafkaMetadataWithoutLeader
         expr: max by (job) (gokafka_cluster_metadata_has_leader) == 0
         for: 1m

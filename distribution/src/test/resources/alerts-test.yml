@@ -36,6 +36,18 @@ tests:
         exp_samples:
           - {labels: '{alertname="GokafkaMovesStandStill",job="k"}', value: 1}
           - {labels: '{alertname="GokafkaReplicationFactorsUneven",job="k"}', value: 1}
+  - name: a blocked repair and a forgotten drain in one cluster, and a short drain in another
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_cluster_repair_blocked{job="k",instance="a"}', values: 1x250}
+      - {series: 'gokafka_cluster_brokers_drained{job="k",instance="a"}', values: 1x250}
+      - {series: 'gokafka_cluster_brokers_drained{job="short",instance="b"}', values: 0x200 1x49}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 250m
+        exp_samples:
+          - {labels: '{alertname="GokafkaBrokerLeftDrained",job="k"}', value: 1}
+          - {labels: '{alertname="GokafkaRepairBlocked",job="k"}', value: 1}
   - name: a broker in trouble
     interval: 1m
     input_series:

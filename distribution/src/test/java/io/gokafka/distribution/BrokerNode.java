@@ -97,6 +97,9 @@ public final class BrokerNode {
         if (STORAGE != null && settings.stream().noneMatch(s -> s.startsWith("storage="))) {
             args.addAll(List.of("--set", "storage=" + STORAGE));
         }
+        if (settings.stream().noneMatch(s -> s.startsWith("balance-delay="))) {
+            args.addAll(List.of("--set", "balance-delay=1h")); // tests look up a leader once, and then talk to it
+        }
         settings.forEach(s -> args.addAll(List.of("--set", s)));
         args.addAll(List.of(more));
         ProcessBuilder builder = Image.built().builder(directory, environment, args.toArray(String[]::new));

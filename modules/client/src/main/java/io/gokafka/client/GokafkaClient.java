@@ -135,6 +135,11 @@ public final class GokafkaClient implements AutoCloseable {
         return new Access(caller);
     }
 
+    /** Administration of balance, repair and draining. */
+    public Balance balance() {
+        return new Balance(caller);
+    }
+
     /** Administration of brokers. */
     public Brokers brokers() {
         return new Brokers(caller);

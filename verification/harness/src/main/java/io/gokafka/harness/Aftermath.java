@@ -3,6 +3,9 @@ package io.gokafka.harness;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeLogs;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.harness.check.Checker;
 import io.gokafka.harness.check.Report;
 import io.gokafka.harness.check.Verdict;
@@ -120,6 +123,7 @@ final class Aftermath {
     /** Reads all that is left, and judges it. The writers have ended. */
     Outcome judge(Evidence evidence, Duration equalWithin) throws IOException, InterruptedException {
         auditTransactions();
+        pauseBalance();
         awaitEqual(equalWithin);
         List<FinalLog> logs = finalLogs();
         wrong.addAll(compacted.wrongForReaders(run, seed, PATIENCE));
@@ -134,6 +138,20 @@ final class Aftermath {
         List<Event> events = run.history().events();
         Verdict verdict = Checker.judge(events, logs, replicas, run.shortened());
         return write(evidence, new Report(events, logs).of(verdict), verdict);
+    }
+
+    /** Balance works during the faults. But no move may begin while the replicas are compared. */
+    private void pauseBalance() {
+        Await.until("balance is paused", PATIENCE, () -> {
+            try {
+                world.scout().client().balance().pause();
+                return true;
+            } catch (RequestException e) {
+                return e.code() == ErrorCode.UNSUPPORTED; // brokers of an earlier version do not balance
+            } catch (OperationTimeoutException e) {
+                return false;
+            }
+        });
     }
 
     private void auditTransactions() throws InterruptedException {

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.TopicPartition;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -25,6 +26,7 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
      * @param rates in a second, over the last few seconds
      * @param moves the partitions that are being moved
      * @param attention what an operator should do something about, worst first, each in a sentence or two
+     * @param balance the state of balance and repair; empty without a leader of the metadata, and until all brokers are upgraded
      */
     public record Result(
             String clusterId,
@@ -32,7 +34,8 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             Counts counts,
             DescribeUsage.Traffic rates,
             List<Move> moves,
-            List<String> attention)
+            List<String> attention,
+            Optional<DescribeBalance.Result> balance)
             implements Response {
         public Result {
             brokers = List.copyOf(brokers);
@@ -52,6 +55,17 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             return moves.stream()
                     .flatMapToLong(move -> move.secondsLeft().stream())
                     .max();
+        }
+
+        /** A status that says nothing of balance. */
+        public Result(
+                String clusterId,
+                List<Broker> brokers,
+                Counts counts,
+                DescribeUsage.Traffic rates,
+                List<Move> moves,
+                List<String> attention) {
+            this(clusterId, brokers, counts, rates, moves, attention, Optional.empty());
         }
     }
 

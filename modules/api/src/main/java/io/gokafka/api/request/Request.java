@@ -7,6 +7,7 @@ package io.gokafka.api.request;
  */
 public sealed interface Request<R extends Response>
         permits AlterAcls,
+                AlterBalance,
                 AlterGroupConfig,
                 AlterLogLevels,
                 AlterQuotas,
@@ -25,6 +26,7 @@ public sealed interface Request<R extends Response>
                 DeleteRecords,
                 DeleteTopic,
                 DescribeAcls,
+                DescribeBalance,
                 DescribeBroker,
                 DescribeConfig,
                 DescribeFounding,
@@ -38,6 +40,7 @@ public sealed interface Request<R extends Response>
                 DescribeTransaction,
                 DescribeUsage,
                 DescribeUsers,
+                DrainBroker,
                 ElectLeader,
                 EndOfTerm,
                 EndTransaction,
@@ -58,6 +61,7 @@ public sealed interface Request<R extends Response>
                 ListTransactions,
                 Metadata,
                 MoveReplicas,
+                PinPartitions,
                 Produce,
                 ReassignPartition,
                 RemoveBroker,

@@ -3,6 +3,7 @@ package io.gokafka.api.request;
 /** The answer to a {@link Request}. */
 public sealed interface Response
         permits AlterAcls.Result,
+                AlterBalance.Result,
                 AlterGroupConfig.Result,
                 AlterLogLevels.Result,
                 AlterQuotas.Result,
@@ -21,6 +22,7 @@ public sealed interface Response
                 DeleteRecords.Result,
                 DeleteTopic.Result,
                 DescribeAcls.Result,
+                DescribeBalance.Result,
                 DescribeBroker.Result,
                 DescribeConfig.Result,
                 DescribeFounding.Result,
@@ -34,6 +36,7 @@ public sealed interface Response
                 DescribeTransaction.Result,
                 DescribeUsage.Result,
                 DescribeUsers.Result,
+                DrainBroker.Result,
                 ElectLeader.Result,
                 EndOfTerm.Result,
                 EndTransaction.Result,
@@ -54,6 +57,7 @@ public sealed interface Response
                 ListTransactions.Result,
                 Metadata.Result,
                 MoveReplicas.Result,
+                PinPartitions.Result,
                 Produce.Result,
                 ReassignPartition.Result,
                 RemoveBroker.Result,

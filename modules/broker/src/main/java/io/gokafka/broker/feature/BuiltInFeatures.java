@@ -2,6 +2,7 @@ package io.gokafka.broker.feature;
 
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.feature.balance.BalanceFeature;
 import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
@@ -16,6 +17,7 @@ public final class BuiltInFeatures {
         return List.of(
                 new TransactionFeature(CoordinatorClock.system()),
                 new GroupFeature(CoordinatorClock.system()),
+                new BalanceFeature(),
                 new ManagementFeature());
     }
 }

@@ -55,6 +55,9 @@ final class Agenda {
             return;
         }
         seen = image;
+        if (!image.balance().drained().equals(before.balance().drained())) { // other leaders are preferred now
+            image.topics().values().forEach(topic -> addAll(topic, next));
+        }
         for (ClusterImage.Topic topic : image.topics().values()) {
             ClusterImage.Topic old = before.topics().get(topic.name());
             if (old != topic) {

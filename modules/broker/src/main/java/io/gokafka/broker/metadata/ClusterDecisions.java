@@ -50,7 +50,8 @@ final class ClusterDecisions {
             int number = state.nextNumber() + changes.size();
             changes.add(new BrokerRegistered(founder.id(), number, founder.directory(), founder.endpoints(), false));
         }
-        changes.add(new ClusterRecord.LevelRaised(FeatureLevel.OPERATIONS));
+        // First, because that order marks a new cluster: see BalanceState.levelRaised.
+        changes.addFirst(new ClusterRecord.LevelRaised(FeatureLevel.OPERATIONS));
         return decision(changes, true);
     }
 
@@ -88,6 +89,7 @@ final class ClusterDecisions {
         int number = present.map(BrokerRegistered::number).orElseGet(state::nextNumber);
         changes.addFirst(
                 new BrokerRegistered(request.id(), number, request.directory(), request.endpoints(), draining));
+        changes.addAll(0, LevelDecisions.ofNewCluster(state, request));
         return decision(changes, true);
     }
 

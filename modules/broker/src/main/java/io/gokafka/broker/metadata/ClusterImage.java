@@ -22,6 +22,7 @@ import java.util.UUID;
  * @param level what brokers may write into replicated logs
  * @param secret by what brokers know each other; empty before the level that brings it
  * @param groupConfigs what is set for consumer groups, by their names; none is empty
+ * @param balance the state of balance, repair and draining
  * @param security users, rules and quotas
  * @param racks of the brokers that have one
  * @param throttles the rates that are set for copies to new replicas
@@ -36,6 +37,7 @@ public record ClusterImage(
         FeatureLevel level,
         Optional<ClusterSecret> secret,
         Map<String, Map<String, String>> groupConfigs,
+        BalanceImage balance,
         SecurityImage security,
         Map<BrokerId, String> racks,
         List<DescribeThrottles.Throttle> throttles) {
@@ -60,6 +62,7 @@ public record ClusterImage(
                 FeatureLevel.BASE,
                 Optional.empty(),
                 Map.of(),
+                BalanceImage.EMPTY,
                 SecurityImage.EMPTY,
                 Map.of(),
                 List.of());

@@ -254,7 +254,8 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link TopicDecisions#create}. */
     public CompletableFuture<TopicCreated> createTopic(CreateTopic request) {
-        return decide(state -> TopicDecisions.create(state, request, consensus.reachable(), defaults, false));
+        return decide(state -> Pins.add(
+                state, request, TopicDecisions.create(state, request, consensus.reachable(), defaults, false)));
     }
 
     /**
@@ -279,7 +280,8 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link TopicDecisions#addPartitions}. */
     public CompletableFuture<CreatePartitions.Result> addPartitions(CreatePartitions request) {
-        return decide(state -> TopicDecisions.addPartitions(state, request, consensus.reachable()));
+        return decide(
+                state -> Pins.add(state, request, TopicDecisions.addPartitions(state, request, consensus.reachable())));
     }
 
     /** See {@link ConfigDecisions#alter}. */
@@ -314,7 +316,7 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link ReassignmentDecisions#reassign}. */
     public CompletableFuture<ReassignPartition.Result> reassign(ReassignPartition request) {
-        return decide(state -> ReassignmentDecisions.reassign(state, request));
+        return decide(state -> Pins.add(state, request, ReassignmentDecisions.reassign(state, request)));
     }
 
     /** See {@link BulkMoveDecisions#alter}. */
@@ -324,7 +326,7 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link BulkMoveDecisions#move}. */
     public CompletableFuture<MoveReplicas.Result> moveReplicas(MoveReplicas request) {
-        return decide(state -> BulkMoveDecisions.move(state, request, consensus.reachable()));
+        return decide(state -> Pins.add(state, request, BulkMoveDecisions.move(state, request, consensus.reachable())));
     }
 
     /** See {@link ReassignmentDecisions#list}; as far as this broker has heard. */
@@ -357,8 +359,11 @@ public final class ClusterMetadata implements AutoCloseable {
         return decide(state -> LevelDecisions.setSecret(state, fresh));
     }
 
-    /** Makes changes that a function draws from the state. */
-    CompletableFuture<Boolean> change(Function<ClusterImage, List<ClusterRecord>> changes) {
+    /**
+     * Appends the records that a function derives from the leader's current state. The function runs on the state's thread and must not
+     * block. Fails with {@code NOT_LEADER} unless this broker leads the metadata.
+     */
+    public CompletableFuture<Boolean> change(Function<ClusterImage, List<ClusterRecord>> changes) {
         return decide(state -> ClusterDecisions.decision(changes.apply(state.view()), true));
     }
 

@@ -152,6 +152,25 @@ public sealed interface ClusterRecord {
     /** The secret by which the cluster's brokers know each other. */
     record SecretSet(ClusterSecret secret) implements ClusterRecord {}
 
+    /** A record of balance, repair or draining. {@link BalanceState} applies these. */
+    sealed interface BalanceRecord extends ClusterRecord {}
+
+    /** An operator has started or paused balance and repair. */
+    record BalanceSet(boolean isPaused) implements BalanceRecord {}
+
+    /** Balance leaves these partitions alone from now on, or may move them again. */
+    record PinsSet(UUID topic, List<Integer> partitions, boolean isPinned) implements BalanceRecord {
+        public PinsSet {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
+    /** The maintenance of a broker begins or ends. */
+    record DrainSet(BrokerId broker, boolean isDrained) implements BalanceRecord {}
+
+    /** Repair has given up waiting for a broker, or that broker is back. */
+    record LossSet(BrokerId broker, boolean isLost) implements BalanceRecord {}
+
     /** Rules are removed, and then others added. */
     record AclsChanged(List<Acl> removed, List<Acl> added) implements ClusterRecord {}
 

@@ -3,6 +3,7 @@ package io.gokafka.broker.metadata;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.broker.codec.StoredInput;
+import io.gokafka.broker.metadata.ClusterRecord.BalanceRecord;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRemoved;
 import io.gokafka.broker.metadata.ClusterRecord.GroupConfigured;
@@ -147,6 +148,7 @@ final class ClusterRecordCodec {
                 yield RecordKind.RACK_SET;
             }
             case ClusterRecord.ThrottleSet r -> ThrottleRecords.write(r, out);
+            case BalanceRecord r -> BalanceCodec.write(r, out);
             case ClusterRecord.AclsChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.UserChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.QuotasChanged r -> SecurityCodec.write(r, out);
@@ -174,6 +176,10 @@ final class ClusterRecordCodec {
             case RACK_SET ->
                 new ClusterRecord.RackSet(readId(in), Optional.of(in.readUTF()).filter(rack -> !rack.isEmpty()));
             case THROTTLE_SET -> ThrottleRecords.read(in);
+            case BALANCE_SET -> BalanceCodec.readBalance(in);
+            case PINS_SET -> BalanceCodec.readPins(in);
+            case DRAIN_SET -> BalanceCodec.readDrain(in);
+            case LOSS_SET -> BalanceCodec.readLoss(in);
             case ACLS_CHANGED -> SecurityCodec.readAcls(in);
             case USER_CHANGED -> SecurityCodec.readUser(in, false);
             case USER_CHANGED_V2 -> SecurityCodec.readUser(in, true);

@@ -8,6 +8,7 @@ import io.gokafka.broker.metadata.ClusterImage.Leader;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterImage.Topic;
 import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
+import io.gokafka.broker.metadata.ClusterRecord.BalanceRecord;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRemoved;
 import io.gokafka.broker.metadata.ClusterRecord.GroupConfigured;
@@ -57,6 +58,7 @@ public final class ClusterState implements ReplicatedState {
     private final Map<UUID, String> names = new HashMap<>();
     private final Map<PartitionKey, Leader> leaders = new HashMap<>();
     private final GroupConfigs groupConfigs = new GroupConfigs();
+    private final BalanceState balance = new BalanceState();
     private final SecurityState security = new SecurityState();
     private final Map<BrokerId, String> racks = new HashMap<>();
     private List<UUID> fenced = List.of();
@@ -100,6 +102,7 @@ public final class ClusterState implements ReplicatedState {
                     level,
                     Optional.ofNullable(secret),
                     groupConfigs.view(),
+                    balance.view(),
                     security.view(),
                     Map.copyOf(racks),
                     throttles);
@@ -125,6 +128,7 @@ public final class ClusterState implements ReplicatedState {
                         Stream.concat(fenced.stream(), Stream.of(r.directory())).toList());
             case BrokerRemoved r -> {
                 brokers.remove(r.id());
+                balance.brokerRemoved(r.id());
                 racks.remove(r.id());
                 throttles = ThrottleRecords.without(throttles, Optional.of(r.id()));
             }
@@ -141,7 +145,11 @@ public final class ClusterState implements ReplicatedState {
             case ReplicasMoved r -> change(r.topic(), topic -> TopicChanges.move(topic, r));
             case LeaderChanged r -> changeLeader(r);
             case ProducerIdsTaken r -> nextProducerId = Math.max(nextProducerId, r.next());
-            case LevelRaised r -> level = r.level();
+            case LevelRaised r -> {
+                level = r.level();
+                balance.levelRaised(level, lastNumber > 0);
+            }
+            case BalanceRecord r -> balance.apply(r);
             case SecretSet r -> secret = r.secret();
             case GroupConfigured r -> groupConfigs.apply(r);
             case ClusterRecord.ThrottleSet r -> throttles = ThrottleRecords.apply(throttles, r.throttle());
@@ -155,6 +163,7 @@ public final class ClusterState implements ReplicatedState {
         String name = names.remove(id);
         if (name != null) {
             topics.remove(name);
+            balance.topicDeleted(id);
             leaders.keySet().removeIf(k -> k.topic().equals(id));
         }
     }
@@ -193,6 +202,7 @@ public final class ClusterState implements ReplicatedState {
         }
         records.addAll(groupConfigs.records());
         throttles.forEach(throttle -> records.add(new ClusterRecord.ThrottleSet(throttle)));
+        records.addAll(balance.records());
         records.addAll(security.records());
         racks.forEach((broker, rack) -> records.add(new ClusterRecord.RackSet(broker, Optional.of(rack))));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -217,6 +227,7 @@ public final class ClusterState implements ReplicatedState {
         leaders.clear();
         groupConfigs.clear();
         throttles = List.of();
+        balance.clear();
         security.clear();
         racks.clear();
         level = FeatureLevel.BASE;

@@ -62,8 +62,9 @@ public final class Controller implements AutoCloseable {
     private void alignVoters(ClusterImage image) throws InterruptedException {
         List<BrokerId> present =
                 metadata.replica().status().map(GroupStatus::voters).orElse(List.of());
-        List<BrokerId> wanted = wantedVoters(image, present, consensus.reachable());
-        if (present.isEmpty() || wanted.isEmpty() || Set.copyOf(present).equals(Set.copyOf(wanted))) {
+        List<BrokerId> wanted = image.balance()
+                .metadataVoters(wantedVoters(image, present, consensus.reachable()), consensus.reachable());
+        if (present.isEmpty() || wanted.isEmpty() || present.equals(wanted)) {
             return;
         }
         LOG.log(Level.INFO, "changing the voters on the cluster''s metadata from {0} to {1}", present, wanted);
@@ -116,7 +117,8 @@ public final class Controller implements AutoCloseable {
                         && !now.isMoving()
                         && !new HashSet<>(present).containsAll(candidates)) {
                     placement = placement == null ? new ReplicaPlacement(image, candidates) : placement;
-                    changes.add(new ReplicasAssigned(topic.id(), p, placement.extend(present, now.factor())));
+                    changes.add(new ReplicasAssigned(
+                            topic.id(), p, placement.of(topic).extend(present, now.factor())));
                 }
             }
         }

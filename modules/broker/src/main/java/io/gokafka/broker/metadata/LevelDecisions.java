@@ -28,6 +28,17 @@ final class LevelDecisions {
         return ClusterDecisions.decision(List.of(new LevelRaised(level)), true);
     }
 
+    /**
+     * A new cluster has the newest level from its first record on. That order also tells a new cluster from an upgraded one: see {@link
+     * BalanceState#levelRaised}.
+     */
+    static List<ClusterRecord> ofNewCluster(ClusterState state, JoinCluster first) {
+        boolean isNew = state.nextNumber() == 1 && state.level() == FeatureLevel.BASE;
+        return isNew && first.featureLevel() >= FeatureLevel.NEWEST.number()
+                ? List.of(new LevelRaised(FeatureLevel.NEWEST))
+                : List.of();
+    }
+
     /** Gives the cluster its secret, if it has none and its level allows one. */
     static Decision<Boolean> setSecret(ClusterState state, ClusterSecret fresh) {
         if (!lacksSecret(state.view())) {

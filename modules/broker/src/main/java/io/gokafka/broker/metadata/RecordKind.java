@@ -28,6 +28,10 @@ enum RecordKind {
     RACK_SET(17, 1, FeatureLevel.RACKS),
     DIRECTORY_FENCED(18, 1, FeatureLevel.OPERATIONS),
     THROTTLE_SET(25, 1, FeatureLevel.OPERATIONS),
+    BALANCE_SET(20, 1, FeatureLevel.OPERATIONS),
+    PINS_SET(21, 1, FeatureLevel.OPERATIONS),
+    DRAIN_SET(22, 1, FeatureLevel.OPERATIONS),
+    LOSS_SET(23, 1, FeatureLevel.OPERATIONS),
     USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
     QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
 

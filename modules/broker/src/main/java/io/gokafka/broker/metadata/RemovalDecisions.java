@@ -33,7 +33,7 @@ final class RemovalDecisions {
             for (int p = 0; p < topic.partitionCount(); p++) {
                 List<BrokerId> present = topic.replicas(p);
                 if (present.contains(id)) {
-                    changes.add(replace(topic, p, present, id, placement, reachable));
+                    changes.add(replace(topic, p, present, id, placement.of(topic), reachable));
                 }
             }
         }

@@ -8,10 +8,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which brokers keep a partition: those that keep the fewest, and as its preferred leader the one that is that of the
- * fewest. Pure: the same image gives the same placement.
+ * Decides which brokers keep a partition: those with the fewest replicas of its topic, then those with the fewest replicas in all. The
+ * preferred leader is chosen in the same way. Pure: the same image gives the same placement.
  *
  * <p>Threading: for one thread; a placement counts what it has placed itself.
  */
@@ -20,12 +22,26 @@ final class ReplicaPlacement {
     private final Map<BrokerId, String> racks;
     private final Map<BrokerId, Integer> replicas = new HashMap<>();
     private final Map<BrokerId, Integer> preferred = new HashMap<>();
+    private final Map<BrokerId, Integer> topicReplicas = new HashMap<>();
+    private final Map<BrokerId, Integer> topicPreferred = new HashMap<>();
+    private @Nullable UUID topic;
 
     /** A placement onto some brokers, in the order of their numbers, as the image has it now. */
     ReplicaPlacement(ClusterImage image, List<BrokerId> candidates) {
         this.candidates = List.copyOf(candidates);
         this.racks = image.racks();
-        image.topics().values().forEach(t -> t.placements().forEach(p -> count(p.replicas())));
+        image.topics().values().forEach(t -> t.placements().forEach(p -> count(p.replicas(), 1, replicas, preferred)));
+    }
+
+    /** Says that the next partitions belong to an existing topic. Without this call, they belong to a new topic. */
+    ReplicaPlacement of(ClusterImage.Topic existing) {
+        if (!existing.id().equals(topic)) {
+            topic = existing.id();
+            topicReplicas.clear();
+            topicPreferred.clear();
+            existing.placements().forEach(p -> count(p.replicas(), 1, topicReplicas, topicPreferred));
+        }
+        return this;
     }
 
     /** Places new partitions. */
@@ -44,12 +60,14 @@ final class ReplicaPlacement {
             candidates.stream()
                     .filter(b -> !chosen.contains(b))
                     .min(Comparator.<BrokerId>comparingLong(b -> inSameRack(b, chosen))
+                            .thenComparingInt(b -> topicReplicas.getOrDefault(b, 0))
                             .thenComparingInt(this::replicasOf))
                     .ifPresent(chosen::add);
         }
         uncount(present);
         List<BrokerId> ordered = new ArrayList<>(chosen);
-        ordered.sort(Comparator.comparingInt(this::preferredOf)
+        ordered.sort(Comparator.<BrokerId>comparingInt(b -> topicPreferred.getOrDefault(b, 0))
+                .thenComparingInt(this::preferredOf)
                 .thenComparingInt(this::replicasOf)
                 .thenComparing(Comparator.naturalOrder()));
         count(ordered);
@@ -65,16 +83,20 @@ final class ReplicaPlacement {
     }
 
     private void count(List<BrokerId> placed) {
-        placed.forEach(b -> replicas.merge(b, 1, Integer::sum));
-        if (!placed.isEmpty()) {
-            preferred.merge(placed.getFirst(), 1, Integer::sum);
-        }
+        count(placed, 1, replicas, preferred);
+        count(placed, 1, topicReplicas, topicPreferred);
     }
 
     private void uncount(List<BrokerId> placed) {
-        placed.forEach(b -> replicas.merge(b, -1, Integer::sum));
+        count(placed, -1, replicas, preferred);
+        count(placed, -1, topicReplicas, topicPreferred);
+    }
+
+    private static void count(
+            List<BrokerId> placed, int change, Map<BrokerId, Integer> all, Map<BrokerId, Integer> first) {
+        placed.forEach(b -> all.merge(b, change, Integer::sum));
         if (!placed.isEmpty()) {
-            preferred.merge(placed.getFirst(), -1, Integer::sum);
+            first.merge(placed.getFirst(), change, Integer::sum);
         }
     }
 

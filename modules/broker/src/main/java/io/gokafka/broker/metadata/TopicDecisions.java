@@ -156,7 +156,9 @@ final class TopicDecisions {
             Set<BrokerId> reachable) {
         if (request.assignments().isEmpty()) {
             int factor = topic.placements().getFirst().factor();
-            return new ReplicaPlacement(image, candidates(image, reachable)).place(added, factor);
+            return new ReplicaPlacement(image, candidates(image, reachable))
+                    .of(topic)
+                    .place(added, factor);
         }
         if (request.assignments().size() != added) {
             throw AssignmentRules.refused("topic '" + topic.name() + "' would get " + added + " more partition(s), but "

@@ -48,7 +48,12 @@ final class ElectLeaderHandler implements BlockingHandler<ElectLeader, ElectLead
         if (request.unclean()) {
             return unclean.hold(known, request, context);
         }
-        BrokerId preferred = known.replicas(request.partition()).getFirst();
+        BrokerId preferred = directory
+                .metadata()
+                .image()
+                .balance()
+                .leaderFirst(known.replicas(request.partition()))
+                .getFirst();
         if (!directory.isReachable(preferred)) {
             throw notAvailable(preferred, "it is down");
         }

@@ -4,21 +4,22 @@ import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
+import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.Replica;
-import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The handlers of what is asked of one partition besides producing and fetching, and of the logs of all. */
@@ -31,18 +32,21 @@ final class PartitionHandlers {
     private final Failures failures;
     private final MetadataLogEnds metadata;
     private final Path dataDirectory;
+    private final DiskSpace space;
 
     PartitionHandlers(
             HostedPartitions hosted,
             TopicLookup lookup,
             Failures failures,
             MetadataLogEnds metadata,
-            Path dataDirectory) {
+            Path dataDirectory,
+            DiskSpace space) {
         this.hosted = hosted;
         this.lookup = lookup;
         this.failures = failures;
         this.metadata = metadata;
         this.dataDirectory = dataDirectory;
+        this.space = space;
     }
 
     void addTo(RequestRouter router) {
@@ -100,20 +104,24 @@ final class PartitionHandlers {
         List<DescribeLogs.Log> logs = hosted.all().stream()
                 .filter(p ->
                         request.partitions().map(set -> set.contains(p.name())).orElse(true))
-                .map(PartitionHandlers::describe)
+                .flatMap(partition -> describe(partition).stream())
                 .toList();
-        try {
-            FileStore disk = Files.getFileStore(dataDirectory);
-            return new DescribeLogs.Result(dataDirectory.toString(), disk.getTotalSpace(), disk.getUsableSpace(), logs);
-        } catch (IOException e) {
-            LOG.log(Level.WARNING, "the size of the disk of " + dataDirectory + " is unknown", e);
-            return new DescribeLogs.Result(dataDirectory.toString(), UNKNOWN, UNKNOWN, logs);
-        }
+        DescribeUsage.Disk disk = space.figures();
+        return disk.total() == 0
+                ? new DescribeLogs.Result(dataDirectory.toString(), UNKNOWN, UNKNOWN, logs)
+                : new DescribeLogs.Result(dataDirectory.toString(), disk.total(), disk.free(), logs);
     }
 
-    private static DescribeLogs.Log describe(HostedPartition partition) {
+    /** A log that is being closed, or has failed, does not fail the whole answer. */
+    private static Optional<DescribeLogs.Log> describe(HostedPartition partition) {
         Replica replica = partition.replica();
-        long lag = replica.highWatermark().offset() - replica.log().bounds().endOffset();
-        return new DescribeLogs.Log(partition.name(), replica.log().sizeInBytes(), Math.max(0, lag));
+        try {
+            long lag = replica.highWatermark().offset() - replica.log().bounds().endOffset();
+            return Optional.of(
+                    new DescribeLogs.Log(partition.name(), replica.log().sizeInBytes(), Math.max(0, lag)));
+        } catch (StorageException | IllegalStateException e) {
+            LOG.log(Level.DEBUG, "{0} is closed or has failed: {1}", partition.name(), e.getMessage());
+            return Optional.empty();
+        }
     }
 }

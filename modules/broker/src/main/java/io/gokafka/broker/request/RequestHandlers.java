@@ -73,7 +73,13 @@ public final class RequestHandlers {
         FetchHandler fetch = new FetchHandler(lookup, failures);
         ClientQuotas quotas = kernel.security().quotas();
         router.add(Fetch.class, (request, context) -> fetch.handle(quotas.limit(request, context), context));
-        new PartitionHandlers(hosted, lookup, failures, new MetadataLogEnds(metadata, leader), config.dataDirectory())
+        new PartitionHandlers(
+                        hosted,
+                        lookup,
+                        failures,
+                        new MetadataLogEnds(metadata, leader),
+                        config.dataDirectory(),
+                        kernel.space())
                 .addTo(router);
         router.add(Metadata.class, new MetadataHandler(metadata, leader, directory, lookup, MetadataHandler.CREATION));
         BrokerId self = kernel.self();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.broker.config.ConfigReference.Section;
+import io.gokafka.broker.feature.balance.BalanceSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.transaction.TransactionSettings;
 import io.gokafka.broker.plugin.Plugins;
@@ -142,6 +143,7 @@ class ConfigReferenceTest {
         List<Section> sections = new ArrayList<>(ConfigReference.brokerSections());
         sections.add(new Section("Consumer groups", GroupSettings.KEYS));
         sections.add(new Section("Transactions", TransactionSettings.KEYS));
+        sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
         sections.add(new Section(
                 "Transport `grpc`: the native API", plugins.transport("grpc").settings()));
         sections.add(new Section(

@@ -11,10 +11,12 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.Acks;
+import io.gokafka.api.request.AlterBalance;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteRecords;
+import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
@@ -38,6 +40,7 @@ import io.gokafka.broker.coordinator.CoordinatorErrors;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.BuiltInFeatures;
+import io.gokafka.broker.feature.balance.BalanceFeature;
 import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
@@ -157,6 +160,31 @@ final class FeaturesTest {
         assertEquals(200, http("/cluster").status());
         assertEquals(404, http("/metrics").status());
         assertEquals(404, http("/api/topics").status());
+    }
+
+    @Test
+    void aBrokerWithoutBalanceServesRecordsAndItsStatus() {
+        start(without(BalanceFeature.class));
+
+        assertServesRecords();
+        assertEquals(Optional.empty(), ask(new DescribeStatus()).balance());
+        assertMissing(new DescribeBalance(false));
+    }
+
+    @Test
+    void aNewClusterBalancesItselfAndRemembersAPause() {
+        start(BuiltInFeatures.all());
+        assertEquals(DescribeBalance.Mode.ON, ask(new DescribeBalance(true)).mode());
+        assertEquals(
+                Optional.of(DescribeBalance.Mode.ON),
+                ask(new DescribeStatus()).balance().map(DescribeBalance.Result::mode));
+        assertTrue(http("/metrics").body().contains("gokafka_cluster_balance_on 1"));
+
+        ask(new AlterBalance(true));
+        start(BuiltInFeatures.all());
+
+        assertEquals(
+                DescribeBalance.Mode.PAUSED, ask(new DescribeBalance(false)).mode());
     }
 
     @Test

@@ -45,6 +45,8 @@ public final class Commands {
             new CommandSpec("brokers log-level", "ID [LEVEL]", "show or change how much a running broker logs"),
             new CommandSpec(
                     "brokers throttle", "[ID]", "show or change how fast partitions are copied to new replicas"),
+            new CommandSpec("brokers balance", "", "show, plan, start or pause balance and repair; pin partitions"),
+            new CommandSpec("brokers drain", "ID", "move leadership off a broker for its maintenance, or end that"),
             new CommandSpec("brokers remove", "ID", "decommission a broker, or cancel that"),
             new CommandSpec(
                     "secure init", "", "make a CA, certificates, an admin user, and configurations that use them"),
@@ -111,6 +113,8 @@ public final class Commands {
             case "brokers logs" -> new BrokersLogsCommand();
             case "brokers log-level" -> new BrokersLogLevelCommand();
             case "brokers throttle" -> new BrokersThrottleCommand();
+            case "brokers balance" -> new BrokersBalanceCommand();
+            case "brokers drain" -> new BrokersDrainCommand();
             case "brokers remove" -> new BrokersRemoveCommand();
             case "secure init" -> new SecureInitCommand();
             case "secure renew" -> new SecureRenewCommand();

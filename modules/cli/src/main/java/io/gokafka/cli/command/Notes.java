@@ -73,6 +73,24 @@ final class Notes {
                   gokafka transactions abort --topic orders --partition 0 --start-offset 1742
 
                 """;
+            case "brokers balance" -> """
+                Without a flag, shows what balance and repair are doing. A new cluster balances and repairs itself. An
+                upgraded cluster waits for --start. A partition that an operator has placed is pinned: balance leaves it
+                alone until --unpin.
+
+                  gokafka brokers balance --dry-run
+                  gokafka brokers balance --start --wait
+                  gokafka brokers balance --unpin orders
+
+                """;
+            case "brokers drain" -> """
+                The command returns when the broker has handed over its leadership. The broker keeps its replicas, and they
+                are not made again elsewhere, however long it is down. It stays drained through restarts, until --cancel.
+
+                  gokafka brokers drain node3
+                  gokafka brokers drain node3 --cancel
+
+                """;
             case "brokers remove" -> """
                 Its replicas are placed on other brokers first, as far as there are enough. A removal that was begun is not undone
                 when this command is stopped or fails: repeat it until it succeeds, or give it up.

@@ -22,7 +22,7 @@ final class StatusViews {
                 Holds:      %s, %s, %s
                 Partitions: %s without a leader, %s with a missing replica
                 Traffic:    %s records/s and %s in, %s out
-
+                %s
                 %s%s
                 %s""".formatted(
                         status.clusterId(),
@@ -38,6 +38,9 @@ final class StatusViews {
                         Amounts.count(Math.round(status.rates().recordsIn())),
                         rate(status.rates().bytesIn()),
                         rate(status.rates().bytesOut()),
+                        status.balance()
+                                .map(balance -> "Balance:    " + BalanceViews.summary(balance) + "\n")
+                                .orElse(""),
                         brokers(status.brokers()),
                         moves(status),
                         status.attention().isEmpty()
@@ -98,6 +101,7 @@ final class StatusViews {
                 .field("withoutLeader", counts.withoutLeader())
                 .field("underReplicated", counts.underReplicated())
                 .field("groups", counts.groups());
+        status.balance().ifPresent(balance -> BalanceViews.json(json.name("balance"), balance));
         rates(json, status.rates()).name("brokers").array();
         for (DescribeStatus.Broker broker : status.brokers()) {
             BrokerViews.fields(json.object(), broker.info());

@@ -46,6 +46,10 @@ class MetadataFuzzTest {
                             Optional.of(new BrokerId("node1")), OptionalLong.of(1_000), OptionalLong.empty())),
                     new ClusterRecord.GroupConfigured("group", Map.of("consumer.session.timeout.ms", "50000")),
                     new ClusterRecord.DirectoryFenced(ID),
+                    new ClusterRecord.BalanceSet(true),
+                    new ClusterRecord.PinsSet(ID, List.of(0), true),
+                    new ClusterRecord.DrainSet(A, true),
+                    new ClusterRecord.LossSet(A, true),
                     new ClusterRecord.RackSet(A, Optional.of("east")),
                     new ClusterRecord.AclsChanged(List.of(RULE.denied()), List.of(RULE)),
                     new ClusterRecord.UserChanged(

@@ -72,7 +72,9 @@ public final class ClusterRun implements Runs {
 
         Faults faults = new Faults(cluster, operator);
         faults.make(FAULTS);
-        await(() -> faults.areOver() ? Optional.empty() : Optional.of("a broker does not stop, join or leave"));
+        await(() -> faults.areOver()
+                ? Optional.empty()
+                : Optional.of("a broker does not stop, join, leave, drain or get repaired"));
 
         Story.tell(() -> "all faults are over");
         workload.applications().forEach(Application::beCareful);
@@ -83,6 +85,9 @@ public final class ClusterRun implements Runs {
                 .filter(each -> !each.hasEnded())
                 .findFirst()
                 .map(each -> each + " does not get its answers"));
+        BalanceChecks balance = new BalanceChecks(cluster, operator);
+        await(balance::pins);
+        await(balance::unrest);
         workload.check();
         await(() -> new Replicas(cluster).unevenGroup().map(group -> "replicas do not become equal: " + group));
 

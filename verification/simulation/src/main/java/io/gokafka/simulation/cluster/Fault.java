@@ -26,6 +26,10 @@ enum Fault {
     LONG_OUTAGE,
     /** A throttle is changed, and one or many partitions, perhaps of an internal topic, are reassigned. */
     MOVE,
+    /** A broker is drained, restarted, and put back into service. */
+    DRAIN,
+    /** A broker stays down for longer than {@code repair-after}. If the cluster can bear that, the broker's disk is lost too. */
+    STAY_DOWN,
     JOIN,
     REMOVE,
     /** A broker loses all of its logs, and keeps its identity. */

@@ -112,6 +112,8 @@ final class Faults {
                     operator.moveAnyPartition();
                 }
             }
+            case DRAIN -> changeMembers(() -> drain(machine));
+            case STAY_DOWN -> changeMembers(() -> stayDown(machine));
             case JOIN -> changeMembers(this::join);
             case REMOVE -> changeMembers(() -> remove(machine));
             case LOSE_LOGS -> changeMembers(() -> loseLogs(machine));
@@ -221,6 +223,42 @@ final class Faults {
             changesMembers = true;
             change.run();
             changesMembers = false;
+        }
+    }
+
+    private void drain(Machine machine) throws InterruptedException {
+        operator.drain(machine, false);
+        outlast(() -> new BalanceChecks(cluster, operator).undrained(machine.id()));
+        restart(machine);
+        operator.drain(machine, true);
+    }
+
+    /** A broker with its old disk returns at any point of its repair. Without a disk, the repair must be complete with no command. */
+    private void stayDown(Machine machine) throws InterruptedException {
+        boolean isForGood = cluster.machines(Machine.Duty.MEMBER).size() > FEWEST_BROKERS && mayLoseData();
+        machine.duty(Machine.Duty.LOST);
+        if (isForGood) {
+            machine.replaceDisk();
+            outlast(() -> new BalanceChecks(cluster, operator).unrepaired(machine.id()));
+            Story.tell(() -> machine + " is repaired");
+            operator.removeBroker(machine);
+        } else {
+            machine.crash();
+            Thread.sleep(Scenario.REPAIR_AFTER.plusMillis(chance.between(0, LONGEST_FAULT_MILLIS)));
+            machine.duty(Machine.Duty.MEMBER);
+            machine.start();
+        }
+    }
+
+    /** Other faults may last for hours. An obstacle that outlasts them fails the run, because this fault does not end. */
+    private static void outlast(ClusterRun.Obstacle obstacle) throws InterruptedException {
+        Optional<String> told = Optional.empty();
+        for (Optional<String> found = obstacle.find(); found.isPresent(); found = obstacle.find()) {
+            if (!found.equals(told)) {
+                Story.tell(found::orElseThrow);
+                told = found;
+            }
+            Thread.sleep(Duration.ofMillis(500));
         }
     }
 

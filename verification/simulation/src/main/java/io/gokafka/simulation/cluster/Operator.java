@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DrainBroker;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
@@ -57,6 +58,10 @@ final class Operator {
         Story.tell(() -> machine + " is removed");
         machine.duty(Machine.Duty.UNUSED);
         machine.replaceDisk();
+    }
+
+    void drain(Machine machine, boolean cancel) throws InterruptedException {
+        insist(new DrainBroker(machine.id(), cancel), ErrorCode.UNKNOWN_BROKER);
     }
 
     void createTopic(String name, int partitions, Map<String, String> settings) throws InterruptedException {

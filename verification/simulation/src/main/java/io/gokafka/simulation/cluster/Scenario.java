@@ -39,6 +39,8 @@ record Scenario(
         changed.put("default-replication-factor", "3");
         return new Scenario(count, 3, faults, contention, isClassicGroup, isCompacted, transactionTimeout, changed);
     }
+    /** So short that many faults begin a repair. */
+    static final Duration REPAIR_AFTER = Duration.ofSeconds(3);
 
     static Scenario of(Scheduler chance) {
         List<Fault> faults = new ArrayList<>();
@@ -56,6 +58,8 @@ record Scenario(
         settings.put("group-min-session-timeout", "1s");
         settings.put("group-initial-rebalance-delay", "100ms");
         settings.put("compaction-check-interval", "3s");
+        settings.put("balance-delay", chance.below(3) + "s");
+        settings.put("repair-after", REPAIR_AFTER.toSeconds() + "s");
         settings.put("compaction-memory", "1MiB");
         if (chance.below(2) == 0) {
             settings.put("transaction-max-timeout", "1m");

@@ -15,6 +15,7 @@ import io.gokafka.broker.config.MonitoringKeys;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.LostBrokersInService;
+import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.management.console.Backend;
 import io.gokafka.broker.feature.management.console.ClusterRequests;
@@ -35,6 +36,7 @@ import io.gokafka.broker.security.access.FeatureRules;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -97,7 +99,13 @@ public final class ManagementFeature implements BrokerFeature {
                     clock);
             Surveyor surveyor = new Surveyor(
                     new Surveyor.Sources(
-                            kernel.self(), kernel.metadata(), kernel.directory(), usage, kernel.peers(), clock),
+                            kernel.self(),
+                            kernel.metadata(),
+                            kernel.directory(),
+                            usage,
+                            kernel.peers(),
+                            context.find(BalanceReport.class).orElse(Optional::empty),
+                            clock),
                     meters.isOn());
             context.addJob(surveyor.job());
             IncidentWatch incidents = new IncidentWatch(kernel);

@@ -3,6 +3,7 @@ package io.gokafka.broker.security.access;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AlterAcls;
+import io.gokafka.api.request.AlterBalance;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
@@ -21,6 +22,7 @@ import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeAcls;
+import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeFounding;
@@ -34,6 +36,7 @@ import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.DescribeUsers;
+import io.gokafka.api.request.DrainBroker;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.EndTransaction;
@@ -54,6 +57,7 @@ import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
+import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RemoveBroker;
@@ -134,6 +138,14 @@ public final class Changes {
                                 .orElse("all topics")
                         + r.from().map(id -> " from " + id).orElse("") + (r.to().isEmpty() ? "" : " to " + r.to()));
             case RemoveBroker r -> Stream.of((r.cancel() ? "keep " : "remove ") + r.id());
+            case AlterBalance r -> Stream.of(r.pause() ? "pause" : "start");
+            case DrainBroker r -> Stream.of((r.cancel() ? "end the drain of " : "drain ") + r.id());
+            case PinPartitions r ->
+                Stream.of((r.unpin() ? "unpin " : "pin ")
+                        + cut(r.topic(), 255)
+                        + (r.partitions().isEmpty()
+                                ? ""
+                                : ", partitions " + cut(r.partitions().toString(), LONGEST_TEXT)));
             case JoinCluster r ->
                 Stream.of("broker " + r.id() + " at " + new TreeMap<>(r.endpoints())
                         + r.rack().map(" in rack "::concat).orElse(""));
@@ -162,6 +174,7 @@ public final class Changes {
             // Questions. TopicRules writes a topic down that its first use creates.
             case CheckAccess _,
                     DescribeAcls _,
+                    DescribeBalance _,
                     DescribeBroker _,
                     ContactBroker _,
                     DescribeConfig _,

@@ -1,7 +1,7 @@
 // The cluster at a glance.
 import { html } from '../lib.js';
 import { useApi } from '../api.js';
-import { byteRate, clock, count } from '../format.js';
+import { byteRate, bytes, clock, count, plural, span } from '../format.js';
 import { Chart, Figures, Loaded, Section, Title } from '../ui.js';
 import { BrokerTable, Moves } from './brokers.js';
 
@@ -12,7 +12,13 @@ export function Overview() {
     <${Loaded} state=${state}>${data => html`<${Cluster} ...${data} />`}<//>`;
 }
 
-function Cluster({ attention, brokers, counts, history, moving, ...rest }) {
+function Balance({ activity, left }) {
+  const work = left.moves > 0 ? `, ${plural(left.moves, 'move')} with ${bytes(left.bytes)} left` : '';
+  const estimate = left.secondsLeft > 0 ? `, about ${span(left.secondsLeft)}` : '';
+  return html`<p>${`Balance: ${activity}${work}${estimate}.`}</p>`;
+}
+
+function Cluster({ attention, balance, brokers, counts, history, moving, ...rest }) {
   const up = brokers.filter(broker => broker.info.alive).length;
   return html`
     ${attention.length ? html`
@@ -33,6 +39,6 @@ function Cluster({ attention, brokers, counts, history, moving, ...rest }) {
       <${Chart} title="Bytes in" points=${history.bytesIn} format=${byteRate} />
       <${Chart} title="Bytes out" points=${history.bytesOut} format=${byteRate} />
     </div>
-    <${Section} title="Brokers"><${BrokerTable} brokers=${brokers} /><//>
+    <${Section} title="Brokers"><${BrokerTable} brokers=${brokers} />${balance && html`<${Balance} ...${balance} />`}<//>
     ${moving > 0 && html`<${Moves} ...${rest} />`}`;
 }

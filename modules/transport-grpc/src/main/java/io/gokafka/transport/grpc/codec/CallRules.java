@@ -1,5 +1,6 @@
 package io.gokafka.transport.grpc.codec;
 
+import io.gokafka.api.request.AlterBalance;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterReplicationFactor;
@@ -10,6 +11,7 @@ import io.gokafka.api.request.ContactBroker;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeReplicas;
+import io.gokafka.api.request.DrainBroker;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.EndTransaction;
@@ -20,6 +22,7 @@ import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
+import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
@@ -30,6 +33,7 @@ import java.util.Set;
 /** How a client calls the requests that have a derived mapping. The defaults are safe for a new request. */
 final class CallRules {
     private static final Set<Class<?>> REPEATABLE = Set.of(
+            AlterBalance.class,
             AlterLogLevels.class,
             AlterQuotas.class,
             AlterReplicationFactor.class,
@@ -38,6 +42,7 @@ final class CallRules {
             CommitOffsets.class,
             ContactBroker.class,
             DeleteOffsets.class,
+            DrainBroker.class,
             ElectLeader.class,
             EndOfTerm.class,
             EndTransaction.class,
@@ -48,6 +53,7 @@ final class CallRules {
             JoinTransaction.class,
             Metadata.class,
             MoveReplicas.class,
+            PinPartitions.class,
             ReportLeaders.class,
             WriteMarkers.class);
 

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.Racks;
 import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
@@ -33,6 +34,7 @@ final class BrokerCalls {
             long bytesLeftToMove,
             OptionalLong secondsLeftToMove,
             DescribeUsage.Traffic rates,
+            Optional<DescribeBalance.Result> balance,
             List<DescribeStatus.Broker> brokers,
             Map<String, List<History.Point>> history) {}
 
@@ -50,6 +52,7 @@ final class BrokerCalls {
                 status.bytesLeftToMove(),
                 status.secondsLeftToMove(),
                 status.rates(),
+                status.balance(),
                 status.brokers(),
                 call.backend().surveyor().history().rates());
     }

@@ -43,6 +43,7 @@ public record MetricsPage(
         incidents.writeTo(out);
         if (survey.time() > 0) {
             cluster(survey, out);
+            survey.status().balance().ifPresent(balance -> BalanceMetrics.writeTo(balance, out));
             topics(survey, whole, out);
         }
         ExporterMetrics exporter = new ExporterMetrics(out);

@@ -51,7 +51,8 @@ public record Denials(Rights rights, RequestContext client) {
                 all.moves().stream()
                         .filter(move -> !hidesTopic(move.partition().topic()))
                         .toList(),
-                attention(survey));
+                attention(survey),
+                all.balance());
     }
 
     private List<String> attention(Survey survey) {

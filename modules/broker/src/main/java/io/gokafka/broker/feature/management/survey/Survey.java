@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.management.survey;
 
+import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import java.util.List;
@@ -32,6 +33,20 @@ public record Survey(
                     List.of("This broker is starting, and has no figures yet.")),
             Map.of(),
             Map.of());
+
+    /** The same survey with the state of balance and repair, and with what needs attention there. */
+    Survey with(DescribeBalance.Result balance) {
+        DescribeStatus.Result whole = new DescribeStatus.Result(
+                status.clusterId(),
+                status.brokers(),
+                status.counts(),
+                status.rates(),
+                status.moves(),
+                Stream.concat(status.attention().stream(), balance.attention().stream())
+                        .toList(),
+                Optional.of(balance));
+        return new Survey(time, hasMetadataLeader, whole, topics, groups);
+    }
 
     /** All partitions, by topic and number. */
     public Stream<PartitionFigures> partitions() {

@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
@@ -40,6 +41,7 @@ public final class Surveyor {
             ClusterDirectory cluster,
             LocalUsage usage,
             Peers peers,
+            BalanceReport balance,
             InstantSource clock) {}
 
     private final Sources from;
@@ -103,7 +105,8 @@ public final class Surveyor {
         }
         isOutdated = false;
         Readings readings = read();
-        latest = Tally.of(readings, usageBefore, latest);
+        Survey tallied = Tally.of(readings, usageBefore, latest);
+        latest = from.balance().fetch().map(tallied::with).orElse(tallied);
         usageBefore = readings.usage();
         history.add(latest);
         madeAt = System.nanoTime();

@@ -1,0 +1,132 @@
+package io.gokafka.broker.feature.balance;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.AlterBalance;
+import io.gokafka.api.request.DescribeBalance.Mode;
+import io.gokafka.api.request.DescribeBalance.Reason;
+import io.gokafka.api.request.DrainBroker;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.PinPartitions;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.balance.plan.Plan.Step;
+import io.gokafka.broker.metadata.BalanceImage;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterImage.Placement;
+import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.state.FeatureLevel;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The metadata records that commands and plans lead to. Each function checks its change against the leader's current state. Pure. */
+final class BalanceDecisions {
+    private BalanceDecisions() {}
+
+    static List<ClusterRecord> alter(ClusterImage image, AlterBalance request) {
+        requireLevel(image);
+        Mode wanted = request.pause() ? Mode.PAUSED : Mode.ON;
+        return image.balance().mode() == wanted ? List.of() : List.of(new ClusterRecord.BalanceSet(request.pause()));
+    }
+
+    static List<ClusterRecord> pin(ClusterImage image, PinPartitions request) {
+        requireLevel(image);
+        ClusterImage.Topic topic = image.topic(request.topic())
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNKNOWN_TOPIC,
+                        "topic '" + request.topic() + "' does not exist: gokafka topics list shows all"));
+        for (int partition : request.partitions()) {
+            if (partition < 0 || partition >= topic.partitionCount()) {
+                throw new RequestException(
+                        ErrorCode.UNKNOWN_PARTITION,
+                        "topic '" + topic.name() + "' has partitions 0 to " + (topic.partitionCount() - 1) + ", not "
+                                + partition);
+            }
+        }
+        IntStream asked = request.partitions().isEmpty()
+                ? IntStream.range(0, topic.partitionCount())
+                : request.partitions().stream().mapToInt(Integer::intValue).distinct();
+        List<Integer> changed = asked.filter(
+                        partition -> image.balance().isPinned(topic.id(), partition) == request.unpin())
+                .boxed()
+                .toList();
+        return changed.isEmpty()
+                ? List.of()
+                : List.of(new ClusterRecord.PinsSet(topic.id(), changed, !request.unpin()));
+    }
+
+    static List<ClusterRecord> drain(ClusterImage image, DrainBroker request) {
+        requireLevel(image);
+        BrokerId id = request.id();
+        if (image.broker(id).isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_BROKER, "there is no broker '" + id + "': gokafka brokers list shows all");
+        }
+        boolean isDrained = image.balance().drained().contains(id);
+        return isDrained == request.cancel() ? List.of(new ClusterRecord.DrainSet(id, !request.cancel())) : List.of();
+    }
+
+    static void requireLevel(ClusterImage image) {
+        image.level().require(FeatureLevel.OPERATIONS, "balance, repair and draining");
+    }
+
+    /** Marks brokers as lost, unless an operator has paused repair, or has drained or removed them meanwhile. */
+    static List<ClusterRecord> giveUp(ClusterImage image, Collection<BrokerId> brokers) {
+        return brokers.stream()
+                .sorted()
+                .filter(broker -> image.balance().mode() == Mode.ON && isInService(image, broker))
+                .<ClusterRecord>map(broker -> new ClusterRecord.LossSet(broker, true))
+                .toList();
+    }
+
+    static List<ClusterRecord> takeBack(ClusterImage image, Collection<BrokerId> brokers) {
+        return brokers.stream()
+                .filter(image.balance().lost()::contains)
+                .<ClusterRecord>map(broker -> new ClusterRecord.LossSet(broker, false))
+                .toList();
+    }
+
+    /** Starts the steps that still apply. The other steps are left out; the next plan sees their partitions again. */
+    static List<ClusterRecord> start(ClusterImage image, List<Step> steps) {
+        return steps.stream()
+                .flatMap(step -> placement(image, step).filter(now -> applies(image, step, now)).stream()
+                        .<ClusterRecord>map(now -> new ClusterRecord.ReplicasMoved(
+                                step.topicId(), step.partition(), step.to(), now.factor(), from(step, now))))
+                .toList();
+    }
+
+    /** Where the partition of a step is now; empty when its topic was deleted. */
+    static Optional<Placement> placement(ClusterImage image, Step step) {
+        return image.topic(step.topicId()).map(topic -> topic.placements().get(step.partition()));
+    }
+
+    private static boolean applies(ClusterImage image, Step step, Placement now) {
+        BalanceImage balance = image.balance();
+        if (balance.mode() != Mode.ON
+                || !now.replicas().equals(step.from())
+                || !step.added().stream().allMatch(broker -> isInService(image, broker))) {
+            return false;
+        }
+        if (step.reason() != Reason.REPAIR) {
+            return !now.isMoving() && !balance.isPinned(step.topicId(), step.partition());
+        }
+        return step.from().stream()
+                .filter(broker -> !step.to().contains(broker))
+                .allMatch(broker ->
+                        balance.lost().contains(broker) && !balance.drained().contains(broker));
+    }
+
+    /** A repair may redirect a move whose target is lost. That move keeps its origin, so that it can still be cancelled. */
+    private static List<BrokerId> from(Step step, Placement now) {
+        if (now.isMoving()) {
+            return now.from();
+        }
+        return step.isMove() ? now.replicas() : List.of();
+    }
+
+    private static boolean isInService(ClusterImage image, BrokerId broker) {
+        return image.broker(broker).filter(member -> !member.draining()).isPresent()
+                && !image.balance().drained().contains(broker)
+                && !image.balance().lost().contains(broker);
+    }
+}

@@ -1,0 +1,90 @@
+package io.gokafka.broker.feature.balance;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeBalance;
+import io.gokafka.broker.feature.balance.plan.Plan;
+import io.gokafka.broker.feature.balance.plan.Planner;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.state.FeatureLevel;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a {@link Balancer} while this broker leads the metadata, and answers questions about it.
+ *
+ * <p>Threading: one worker calls {@link #pass}; the other methods are for any thread.
+ */
+final class BalanceJob {
+    private final ClusterAccess cluster;
+    private final BalanceSettings settings;
+    private final LongSupplier nanos;
+    private @Nullable Balancer balancer;
+    private volatile Progress progress = Progress.NONE;
+
+    /** With a clock as {@link System#nanoTime}. */
+    BalanceJob(ClusterAccess cluster, BalanceSettings settings, LongSupplier nanos) {
+        this.cluster = cluster;
+        this.settings = settings;
+        this.nanos = nanos;
+    }
+
+    /** A change of the metadata's voters begins a new term with the same leader. So only another leader ends the balancer. */
+    void pass() throws InterruptedException {
+        ClusterAccess.Role role = cluster.role();
+        if (role == ClusterAccess.Role.FOLLOWER) {
+            balancer = null;
+            progress = Progress.NONE;
+        } else if (role == ClusterAccess.Role.LEADER && cluster.image().level().includes(FeatureLevel.OPERATIONS)) {
+            Balancer running = balancer == null ? new Balancer(cluster, settings, nanos) : balancer;
+            balancer = running;
+            progress = running.pass();
+        }
+    }
+
+    /** Whether a plan is being carried out, so that the end of a move may free a slot. */
+    boolean isMoving() {
+        return progress.left().moves() > 0;
+    }
+
+    /** The state as of the last pass. For the metadata's leader. */
+    DescribeBalance.Result describe() {
+        ClusterImage image = cluster.image();
+        BalanceDecisions.requireLevel(image);
+        Progress last = progress;
+        return last.describe(image.balance(), isAtRest(last, image), last.left(), List.of());
+    }
+
+    /** A new plan for the cluster as it is now. For the metadata's leader; waits for all brokers that are up. */
+    DescribeBalance.Result dryRun() throws InterruptedException {
+        ClusterImage image = cluster.image();
+        BalanceDecisions.requireLevel(image);
+        Progress last = progress;
+        Members members = members(last, image);
+        Figures figures = cluster.ask(members.alive());
+        Plan plan = cluster.compute(
+                () -> Planner.balance(figures.toLayout(image, members, new Health(cluster, image)::hasLeader)));
+        List<DescribeBalance.Step> shown = plan.steps().stream()
+                .limit(DescribeBalance.MOST_STEPS)
+                .map(step -> new DescribeBalance.Step(
+                        new TopicPartition(step.topic(), step.partition()),
+                        step.from(),
+                        step.to(),
+                        step.bytes(),
+                        step.reason()))
+                .toList();
+        return last.describe(image.balance(), isAtRest(last, image), Rollout.sizeOf(plan.steps()), shown);
+    }
+
+    /** A script that has just added a broker must not be told of the rest before that. */
+    private boolean isAtRest(Progress last, ClusterImage image) {
+        return last.restsAt()
+                .filter(basis -> basis.members().equals(members(last, image))
+                        && basis.census().isOf(image))
+                .isPresent();
+    }
+
+    private Members members(Progress last, ClusterImage image) {
+        return new Members(cluster.brokers(image), image.balance(), last.overdue());
+    }
+}

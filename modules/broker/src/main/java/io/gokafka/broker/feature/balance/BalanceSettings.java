@@ -1,0 +1,43 @@
+package io.gokafka.broker.feature.balance;
+
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The settings of balance and repair. Those of the broker that leads the metadata apply.
+ *
+ * @param delay how long all brokers must have been up before balance makes a plan
+ * @param concurrentMoves how many moves may copy to one broker at a time
+ * @param repairAfter how long a broker must have been down before its replicas are made again
+ */
+public record BalanceSettings(Duration delay, int concurrentMoves, Duration repairAfter) {
+    private static final ConfigKey<Duration> DELAY = ConfigKey.duration(
+            "balance-delay",
+            "30s",
+            Duration.ZERO,
+            Duration.ofDays(365),
+            "How long balance waits after a broker has joined or returned, and after an operator's reassignment.");
+
+    private static final ConfigKey<Integer> CONCURRENT_MOVES = ConfigKey.integer(
+            "balance-concurrent-moves",
+            4,
+            1,
+            1_000,
+            "How many partitions balance or repair copies to one broker at a time.");
+
+    private static final ConfigKey<Duration> REPAIR_AFTER = ConfigKey.duration(
+            "repair-after",
+            "15m",
+            Duration.ofSeconds(1),
+            Duration.ofDays(365),
+            "How long a broker must be down before its replicas are made again on other brokers.");
+
+    /** All keys, in the order of the reference. */
+    public static final List<ConfigKey<?>> KEYS = List.of(DELAY, CONCURRENT_MOVES, REPAIR_AFTER);
+
+    static BalanceSettings of(Settings settings) {
+        return new BalanceSettings(settings.get(DELAY), settings.get(CONCURRENT_MOVES), settings.get(REPAIR_AFTER));
+    }
+}

@@ -1,0 +1,276 @@
+package io.gokafka.broker.feature.balance;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.DescribeBalance.Mode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.balance.plan.Layout;
+import io.gokafka.broker.feature.balance.plan.Plan;
+import io.gokafka.broker.feature.balance.plan.Planner;
+import io.gokafka.broker.metadata.ClusterImage;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * Balance and repair during one leadership of the metadata. Each pass looks at the brokers, makes a plan when one is due, and starts the next
+ * steps. Repair comes before balance.
+ *
+ * <p>Threading: for one thread.
+ */
+final class Balancer {
+    private static final System.Logger LOG = System.getLogger(Balancer.class.getName());
+
+    private final ClusterAccess cluster;
+    private final BalanceSettings settings;
+    private final LongSupplier nanos;
+    private final DownTimes downTimes = new DownTimes();
+    private final Schedule schedule = new Schedule();
+
+    private Members members = Members.NONE;
+    private Census census = Census.NONE;
+    private Rollout rollout = new Rollout(List.of(), 0);
+    private long calmSince;
+
+    /** What kept the last plan from a part of the repair, or of the balance. */
+    private Optional<String> repairObstacle = Optional.empty();
+
+    private Optional<String> balanceObstacle = Optional.empty();
+
+    /** With a clock as {@link System#nanoTime}. */
+    Balancer(ClusterAccess cluster, BalanceSettings settings, LongSupplier nanos) {
+        this.cluster = cluster;
+        this.settings = settings;
+        this.nanos = nanos;
+    }
+
+    /** Makes one pass. What fails is tried again in a later pass. */
+    Progress pass() throws InterruptedException {
+        ClusterImage image = cluster.image();
+        observe(image);
+        try {
+            takeBackReturned();
+            if (!needsRepair()) {
+                blockRepair(Optional.empty());
+            } else if (image.balance().mode() != Mode.ON) {
+                blockRepair(Optional.of("it is not running, though " + Words.brokers(members.toRepair())
+                        + " stayed down. Run 'gokafka brokers balance --start'"));
+            }
+            if (image.balance().mode() == Mode.ON) {
+                planIfDue(image);
+                startSteps(image);
+            }
+        } catch (RequestException e) {
+            LOG.log(Level.DEBUG, "balance and repair will try again: {0}", e.getMessage());
+        }
+        return progress();
+    }
+
+    private void observe(ClusterImage image) {
+        long now = nanos.getAsLong();
+        List<BrokerInfo> brokers = cluster.brokers(image);
+        downTimes.look(brokers, image.balance(), now);
+        Members before = members;
+        members = new Members(brokers, image.balance(), downTimes.atLeast(settings.repairAfter()));
+        if (!census.isOf(image)) {
+            census = Census.of(image);
+            schedule.topicsChanged();
+        }
+        boolean wasActive = rollout.isActive();
+        rollout.follow(census);
+        if (wasActive && !rollout.isActive()) {
+            LOG.log(Level.INFO, "the moves of {0} have ended", rollout.isRepair() ? "repair" : "balance");
+        }
+        if (!members.equals(before)) {
+            rollout.abandon();
+            schedule.brokersChanged();
+        }
+        if (disturbance().isPresent() || !before.alive().containsAll(members.alive()) || isOperatorMoving()) {
+            calmSince = now;
+        }
+    }
+
+    private boolean isOperatorMoving() {
+        return census.moving().keySet().stream()
+                .anyMatch(key -> members.balance().isPinned(key.topic(), key.partition()));
+    }
+
+    /** A broker that is away for a restart would first lose its share and then get it back. */
+    private Optional<String> disturbance() {
+        if (!members.balance().drained().isEmpty()) {
+            return Optional.of("the drain of " + Words.brokers(members.balance().drained()) + " to end");
+        }
+        return members.down().stream()
+                .map(downTimes::of)
+                .max(Comparator.naturalOrder())
+                .map(longest -> {
+                    Duration left = settings.repairAfter().minus(longest);
+                    return Words.brokers(members.down()) + " to return"
+                            + (left.isPositive() ? "; repair is due in " + Words.time(left) : "");
+                });
+    }
+
+    /** What balance waits for before it makes a plan. Disks and counts mislead while partitions are on their way. */
+    private Optional<String> awaited() {
+        Duration left = settings.delay().minusNanos(nanos.getAsLong() - calmSince);
+        return disturbance()
+                .or(() -> census.moving().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(Words.count(census.moving().size(), "move") + " in progress"))
+                .or(() -> left.isPositive() ? Optional.of("balance-delay, " + Words.time(left)) : Optional.empty());
+    }
+
+    private void takeBackReturned() throws InterruptedException {
+        List<BrokerId> returned = members.returned();
+        if (!returned.isEmpty()) {
+            cluster.change(image -> BalanceDecisions.takeBack(image, returned));
+            LOG.log(Level.INFO, "the repair of {0} ends: the cluster has contact again", Words.brokers(returned));
+        }
+    }
+
+    private boolean needsRepair() {
+        return !members.overdue().isEmpty() || members.toRepair().stream().anyMatch(census.holders()::contains);
+    }
+
+    private void planIfDue(ClusterImage image) throws InterruptedException {
+        boolean mayBalance = awaited().isEmpty();
+        long began = nanos.getAsLong();
+        if (rollout.hasPending() || !(needsRepair() || mayBalance) || !schedule.isDue(began)) {
+            return;
+        }
+        boolean isComplete = false;
+        try {
+            boolean isConfirmed = !needsRepair() || planRepair(image);
+            isComplete = isConfirmed
+                    && mayBalance
+                    && !rollout.hasPending()
+                    && planBalance(image)
+                    && repairObstacle.isEmpty();
+        } finally {
+            schedule.planned(began, nanos.getAsLong(), isComplete);
+        }
+    }
+
+    /** Returns whether all brokers have confirmed the loss. A plan of balance repairs too, so it needs that as well. */
+    private boolean planRepair(ClusterImage image) throws InterruptedException {
+        if (members.repairObstacle().isPresent()) {
+            blockRepair(members.repairObstacle()
+                    .map(why -> why + ". Start them; if one is gone for good, run 'gokafka brokers remove ID'"));
+            return false;
+        }
+        Figures figures;
+        try {
+            figures = cluster.ask(members.alive());
+        } catch (RequestException e) {
+            blockRepair(Optional.of(e.getMessage() + ". Repair needs an answer from each broker that is up"));
+            return false;
+        }
+        Set<BrokerId> reached = new HashSet<>(members.toRepair());
+        reached.retainAll(figures.reached());
+        if (!reached.isEmpty()) {
+            downTimes.restart(reached);
+            blockRepair(Optional.of("other brokers still reach " + Words.brokers(reached)
+                    + ". Check the network of the metadata's leader"));
+        } else if (!members.overdue().isEmpty()) {
+            giveUp(members.overdue()); // the next pass plans with the changed metadata
+        } else {
+            Plan plan = plan(image, figures, Planner::repair);
+            blockRepair(
+                    Optional.of(plan.unrepaired())
+                            .filter(unrepaired -> unrepaired > 0)
+                            .map(
+                                    unrepaired -> Words.count(unrepaired, "partition") + " of "
+                                            + Words.brokers(members.toRepair())
+                                            + " cannot get a new replica. Each needs a leader, and a further broker whose disk has room"));
+            roll(plan.steps());
+        }
+        return reached.isEmpty();
+    }
+
+    private void giveUp(Set<BrokerId> brokers) throws InterruptedException {
+        cluster.change(image -> BalanceDecisions.giveUp(image, brokers));
+        LOG.log(
+                Level.WARNING,
+                "{0} stayed down for {1} (repair-after): the replicas are made again on other brokers",
+                Words.brokers(brokers),
+                Words.time(settings.repairAfter()));
+    }
+
+    private void blockRepair(Optional<String> obstacle) {
+        if (obstacle.isPresent() && !obstacle.equals(repairObstacle)) {
+            LOG.log(Level.WARNING, "repair is blocked: {0}", obstacle.get());
+        }
+        repairObstacle = obstacle;
+    }
+
+    /** Returns whether there is nothing to do. */
+    private boolean planBalance(ClusterImage image) throws InterruptedException {
+        Plan plan;
+        try {
+            plan = plan(image, cluster.ask(members.alive()), Planner::balance);
+        } catch (RequestException e) {
+            balanceObstacle = Optional.of("the sizes of the logs: " + e.getMessage());
+            return false;
+        }
+        List<Plan.Step> ready = new Health(cluster, image).ready(plan.steps());
+        int unready = plan.steps().size() - ready.size();
+        balanceObstacle = unready == 0
+                ? Optional.empty()
+                : Optional.of("the replicas of " + Words.count(unready, "partition") + " to catch up");
+        roll(ready);
+        return plan.steps().isEmpty();
+    }
+
+    private Plan plan(ClusterImage image, Figures figures, Function<Layout, Plan> planner) {
+        Members now = members;
+        return cluster.compute(
+                () -> planner.apply(figures.toLayout(image, now, new Health(cluster, image)::hasLeader)));
+    }
+
+    private void roll(List<Plan.Step> steps) {
+        if (!steps.isEmpty()) {
+            rollout = new Rollout(steps, nanos.getAsLong());
+            LOG.log(
+                    Level.INFO,
+                    "{0} begins: {1}",
+                    rollout.isRepair() ? "repair" : "balance",
+                    Words.work(Rollout.sizeOf(steps)));
+        }
+    }
+
+    private void startSteps(ClusterImage image) throws InterruptedException {
+        if (!rollout.hasPending()) {
+            return;
+        }
+        List<Plan.Step> next = rollout.next(image, census, members, settings.concurrentMoves(), nanos.getAsLong());
+        List<Plan.Step> ready = new Health(cluster, image).ready(next);
+        if (!ready.isEmpty()) {
+            cluster.change(now -> BalanceDecisions.start(now, ready));
+        }
+    }
+
+    private Progress progress() {
+        Optional<String> awaited = awaited().or(() -> balanceObstacle);
+        boolean isAtRest = !rollout.isActive() && awaited.isEmpty() && schedule.isAtRest();
+        String activity;
+        if (rollout.isActive()) {
+            activity = rollout.isRepair() ? "repairing" : "balancing";
+        } else if (repairObstacle.isPresent()) {
+            activity = "repair is blocked";
+        } else {
+            activity = awaited.map("waiting for "::concat).orElse(isAtRest ? Progress.AT_REST : Progress.CHECKING);
+        }
+        return new Progress(
+                activity,
+                isAtRest ? Optional.of(new Progress.Basis(members, census)) : Optional.empty(),
+                rollout.left(nanos.getAsLong()),
+                repairObstacle,
+                members.overdue());
+    }
+}

@@ -1,0 +1,91 @@
+package io.gokafka.broker.feature.balance;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.broker.feature.balance.plan.Layout;
+import io.gokafka.broker.metadata.BalanceImage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The brokers as the metadata's leader sees them, and what follows for balance and repair. A plan holds only while this stays equal. Pure.
+ *
+ * @param overdue the brokers that have been down for {@code repair-after}, and are not marked as lost yet
+ */
+record Members(List<BrokerInfo> brokers, BalanceImage balance, Set<BrokerId> overdue) {
+    static final Members NONE = new Members(List.of(), BalanceImage.EMPTY, Set.of());
+
+    /** Repair goes on with one broker in four down, but with at least one and at most three. */
+    private static final int ONE_IN = 4;
+
+    private static final int MOST_DOWN = 3;
+    private static final int ENOUGH_RACKS = 3;
+
+    /** The brokers that can be reached. */
+    List<BrokerId> alive() {
+        return ids(BrokerInfo::alive);
+    }
+
+    /** The brokers that are down and may return soon. */
+    List<BrokerId> down() {
+        return ids(broker -> counts(broker) && !broker.alive());
+    }
+
+    /** The lost brokers that can be reached again. */
+    List<BrokerId> returned() {
+        return ids(broker -> broker.alive() && balance.lost().contains(broker.id()));
+    }
+
+    /** The brokers whose replicas are due to be made again elsewhere. */
+    List<BrokerId> toRepair() {
+        return ids(broker -> !broker.alive()
+                && !broker.leaving()
+                && !balance.drained().contains(broker.id())
+                && (balance.lost().contains(broker.id()) || overdue.contains(broker.id())));
+    }
+
+    /** What a plan may do with a broker. */
+    Layout.State state(BrokerInfo broker) {
+        if (broker.alive() && !broker.leaving() && !balance.drained().contains(broker.id())) {
+            return Layout.State.UP;
+        }
+        return toRepair().contains(broker.id()) && repairObstacle().isEmpty() ? Layout.State.LOST : Layout.State.AWAY;
+    }
+
+    /**
+     * Why no repair may start. Several brokers that go at once have a common cause, such as power or the network, and usually return together.
+     * Copying their data would load the remaining brokers when those are needed most.
+     */
+    Optional<String> repairObstacle() {
+        List<BrokerInfo> counted = brokers.stream().filter(this::counts).toList();
+        List<BrokerId> down = down();
+        if (down.size() > Math.clamp(counted.size() / ONE_IN, 1, MOST_DOWN)) {
+            return Optional.of(down.size() + " of " + counted.size() + " brokers are down at once");
+        }
+        Map<String, List<BrokerInfo>> racks = counted.stream()
+                .filter(broker -> broker.rack().isPresent())
+                .collect(Collectors.groupingBy(
+                        broker -> broker.rack().orElseThrow(), TreeMap::new, Collectors.toList()));
+        // Where many brokers have a rack each, the loss of such a rack is just the loss of one broker.
+        boolean hasRacksToSpare = racks.size() > ENOUGH_RACKS;
+        return racks.entrySet().stream()
+                .filter(rack -> rack.getValue().stream().noneMatch(BrokerInfo::alive))
+                .filter(rack -> rack.getValue().size() > 1 || !hasRacksToSpare)
+                .findFirst()
+                .map(rack -> "all brokers of rack " + rack.getKey() + " are down");
+    }
+
+    /** Lost and leaving brokers are no part of the cluster's future. */
+    private boolean counts(BrokerInfo broker) {
+        return !broker.leaving() && (broker.alive() || !balance.lost().contains(broker.id()));
+    }
+
+    private List<BrokerId> ids(Predicate<BrokerInfo> wanted) {
+        return brokers.stream().filter(wanted).map(BrokerInfo::id).toList();
+    }
+}

@@ -1,0 +1,73 @@
+package io.gokafka.broker.feature.balance.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Which of some partitions put a {@link Load} on each broker. All shifts of these partitions must go through this class. */
+final class Holdings {
+    /** A choice compares so many partitions. More would make large clusters slow, and the choice hardly better. */
+    private static final int COMPARED = 32;
+
+    private final Board board;
+    private final Load load;
+    private final List<List<Draft>> held = new ArrayList<>();
+
+    Holdings(Board board, Load load, List<List<Draft>> topics) {
+        this.board = board;
+        this.load = load;
+        for (int b = 0; b < board.brokerCount(); b++) {
+            held.add(new ArrayList<>());
+        }
+        topics.forEach(topic -> topic.forEach(this::add));
+    }
+
+    private void add(Draft partition) {
+        for (int i = 0; i < load.holders(partition); i++) {
+            held.get(partition.replicas[i]).add(partition);
+        }
+    }
+
+    List<Draft> of(int broker) {
+        return held.get(broker);
+    }
+
+    /**
+     * The partition to shift between two brokers: the one with the least extra work, then with the lowest cost. Null when no partition can
+     * shift. The search begins with the partitions that have arrived last, because their shift is no extra work.
+     */
+    @Nullable Draft choose(int from, int to, Predicate<Draft> isWanted, ToLongFunction<Draft> cost) {
+        Draft best = null;
+        int leastWork = Integer.MAX_VALUE;
+        long lowestCost = Long.MAX_VALUE;
+        List<Draft> partitions = held.get(from);
+        for (int i = partitions.size() - 1, compared = 0; i >= 0 && compared < COMPARED; i--) {
+            Draft partition = partitions.get(i);
+            if (load.canShift(board, partition, from, to) && isWanted.test(partition)) {
+                compared++;
+                int work = load.extraWork(partition, from, to);
+                long itsCost = cost.applyAsLong(partition);
+                if (work < leastWork || (work == leastWork && itsCost < lowestCost)) {
+                    best = partition;
+                    leastWork = work;
+                    lowestCost = itsCost;
+                }
+            }
+        }
+        return best;
+    }
+
+    void shift(Draft partition, int from, int to) {
+        load.shift(board, partition, from, to);
+        shifted(partition, from, to);
+    }
+
+    /** Notes a shift that the caller has made on the board. */
+    void shifted(Draft partition, int from, int to) {
+        List<Draft> source = held.get(from);
+        source.remove(source.lastIndexOf(partition));
+        held.get(to).add(partition);
+    }
+}
