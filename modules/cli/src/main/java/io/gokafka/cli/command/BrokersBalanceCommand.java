@@ -106,6 +106,7 @@ final class BrokersBalanceCommand implements Command {
             }
             if (looks % REPORT.dividedBy(LOOK) == 0) {
                 invocation.terminal().err().println(BalanceViews.summary(state));
+                state.attention().forEach(invocation.terminal().err()::println);
             }
             Thread.sleep(LOOK);
         }

@@ -2,11 +2,14 @@ package io.gokafka.broker.feature.balance;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeBalance;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.balance.plan.Plan;
 import io.gokafka.broker.feature.balance.plan.Planner;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,7 @@ final class BalanceJob {
     private final ClusterAccess cluster;
     private final BalanceSettings settings;
     private final LongSupplier nanos;
+    private final Semaphore dryRuns = new Semaphore(1);
     private @Nullable Balancer balancer;
     private volatile Progress progress = Progress.NONE;
 
@@ -55,8 +59,22 @@ final class BalanceJob {
         return last.describe(image.balance(), isAtRest(last, image), last.left(), List.of());
     }
 
-    /** A new plan for the cluster as it is now. For the metadata's leader; waits for all brokers that are up. */
+    /**
+     * A new plan for the cluster as it is now. For the metadata's leader; waits for all brokers that are up. One dry run works at a time,
+     * because each holds the sizes of all logs, and repair waits for the same threads.
+     */
     DescribeBalance.Result dryRun() throws InterruptedException {
+        if (!dryRuns.tryAcquire()) {
+            throw new RequestException(ErrorCode.OVERLOADED, "another dry run of balance is in progress; try again");
+        }
+        try {
+            return plan();
+        } finally {
+            dryRuns.release();
+        }
+    }
+
+    private DescribeBalance.Result plan() throws InterruptedException {
         ClusterImage image = cluster.image();
         BalanceDecisions.requireLevel(image);
         Progress last = progress;

@@ -332,6 +332,28 @@ final class BalanceJobTest {
     }
 
     @Test
+    void oneDryRunWorksAtATime() throws InterruptedException {
+        clusterOf(3);
+        cluster.whilePlanning = () -> {
+            cluster.whilePlanning = () -> {};
+            assertRefused(ErrorCode.OVERLOADED, job::dryRun);
+        };
+
+        assertEquals(DescribeBalance.Work.NONE, job.dryRun().left());
+        assertEquals(DescribeBalance.Work.NONE, job.dryRun().left());
+    }
+
+    @Test
+    void anOperatorsChangeDuringThePlanningWins() throws InterruptedException {
+        clusterOf(3);
+        join(4);
+        cluster.whilePlanning =
+                () -> cluster.change(image -> BalanceDecisions.pin(image, new PinPartitions("t", List.of(), false)));
+
+        assertStill(LONG);
+    }
+
+    @Test
     void unknownNamesAreRefused() throws InterruptedException {
         clusterOf(3);
         ClusterImage image = cluster.image();

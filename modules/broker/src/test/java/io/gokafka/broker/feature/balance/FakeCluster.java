@@ -34,6 +34,7 @@ final class FakeCluster implements ClusterAccess {
     final Set<BrokerId> reachedByOthers = new HashSet<>();
     Role role = Role.LEADER;
     long free = DISK;
+    Runnable whilePlanning = () -> {};
 
     @Override
     public Role role() {
@@ -92,6 +93,7 @@ final class FakeCluster implements ClusterAccess {
 
     @Override
     public Plan compute(Supplier<Plan> planning) {
+        whilePlanning.run();
         return planning.get();
     }
 
