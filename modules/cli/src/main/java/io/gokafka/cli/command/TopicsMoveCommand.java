@@ -15,6 +15,7 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -153,11 +154,13 @@ final class TopicsMoveCommand implements Command {
             if (!dryRun) {
                 moves = client.partitions().move(new MoveReplicas(topic, source, targets, false));
             }
+            Set<TopicPartition> awaited = new HashSet<>(MoveWait.targets(moves).keySet());
             if (waits && !dryRun) {
-                MoveWait.untilEnded(client, invocation.terminal(), Set.copyOf(moving(client, isMeant))::contains);
+                awaited.addAll(moving(client, isMeant)); // an earlier call may have begun them
+                MoveWait.untilEnded(client, invocation.terminal(), awaited::contains);
                 MoveWait.checkArrived(client, MoveWait.targets(moves));
             }
-            show(invocation, moves);
+            show(invocation, moves, awaited.size());
         }
     }
 
@@ -186,10 +189,10 @@ final class TopicsMoveCommand implements Command {
                 json -> json.object().strings("cancelled", cancelled).endObject());
     }
 
-    private void show(Invocation invocation, List<PlannedMove> moves) {
-        String count = Amounts.plural(moves.size(), "partition");
+    private void show(Invocation invocation, List<PlannedMove> moves, int partitions) {
+        String count = Amounts.plural(partitions, "partition");
         String text;
-        if (moves.isEmpty()) {
+        if (partitions == 0) {
             text = "there is nothing to move";
         } else if (dryRun) {
             text = MoveViews.table(moves).render() + "would move " + count;
