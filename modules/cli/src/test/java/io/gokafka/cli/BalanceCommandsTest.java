@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AlterBalance;
 import io.gokafka.api.request.DescribeBalance;
@@ -12,9 +14,16 @@ import io.gokafka.api.request.DescribeBalance.Reason;
 import io.gokafka.api.request.DescribeBalance.Step;
 import io.gokafka.api.request.DescribeBalance.Work;
 import io.gokafka.api.request.DrainBroker;
+import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.PinPartitions;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class BalanceCommandsTest {
@@ -74,6 +83,26 @@ class BalanceCommandsTest {
         for (String flags : List.of("--start --pause", "--dry-run --start", "--partition 1", "--pause --wait")) {
             assertEquals(2, run("brokers balance " + flags).code(), flags);
         }
+    }
+
+    @Test
+    void theWaitEndsWhenThePreferredLeadersLead() {
+        describes(Mode.ON, "at rest", Work.NONE, List.of());
+        List<BrokerId> both = List.of(ONE, TWO);
+        Deque<BrokerId> leaders = new ArrayDeque<>(List.of(TWO, ONE));
+        List<BrokerInfo> brokers =
+                List.of(new BrokerInfo(ONE, 1, Map.of("grpc", new HostPort("127.0.0.1", 9092)), true));
+        cluster.answering(Metadata.class, request -> {
+            List<Metadata.Topic> topics = new ArrayList<>();
+            if (request.allTopics()) {
+                Metadata.Partition partition = new Metadata.Partition(0, Optional.of(leaders.remove()), 1, both, both);
+                topics.add(new Metadata.Topic("orders", new UUID(0, 1), 2, Map.of(), List.of(partition)));
+            }
+            return new Metadata.Result("cluster", brokers, Optional.of(ONE), List.of(ONE), topics, Map.of());
+        });
+
+        assertEquals(0, run("brokers balance --wait").code());
+        assertEquals(List.of(), List.copyOf(leaders));
     }
 
     @Test

@@ -3,18 +3,21 @@ package io.gokafka.cli.command;
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.DescribeBalance;
+import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.Balance;
 import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows, starts or pauses balance and repair, and pins partitions. */
 final class BrokersBalanceCommand implements Command {
     private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration LEADERS_FOLLOW = Duration.ofSeconds(15);
     private static final Duration REPORT = Duration.ofSeconds(5);
 
     @Parameter(names = "--dry-run", order = 1, description = "Show the plan and its bytes; move nothing")
@@ -53,6 +56,9 @@ final class BrokersBalanceCommand implements Command {
             change(balance);
             DescribeBalance.Result state =
                     dryRun ? balance.dryRun() : waits ? awaitRest(balance, invocation) : balance.describe();
+            if (waits) {
+                awaitLeaders(client);
+            }
             output.showLine(
                     invocation.out(),
                     dryRun ? BalanceViews.plan(state) : BalanceViews.text(state),
@@ -87,6 +93,24 @@ final class BrokersBalanceCommand implements Command {
         } else if (unpin != null) {
             balance.unpin(unpin, partitions);
         }
+    }
+
+    /** Leadership follows the preferred leaders some seconds later, or never if the brokers' settings say so. */
+    private static void awaitLeaders(GokafkaClient client) throws InterruptedException {
+        long deadline = System.nanoTime() + LEADERS_FOLLOW.toNanos();
+        while (System.nanoTime() - deadline < 0
+                && client.brokers().cluster().topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .anyMatch(BrokersBalanceCommand::awaitsPreferredLeader)) {
+            Thread.sleep(LOOK);
+        }
+    }
+
+    private static boolean awaitsPreferredLeader(Metadata.Partition partition) {
+        return partition.replicas().stream()
+                .limit(1)
+                .anyMatch(preferred -> partition.available().contains(preferred)
+                        && !partition.leader().equals(Optional.of(preferred)));
     }
 
     /** Ends with an error where only an operator can bring the rest about. */

@@ -10,7 +10,7 @@ final class Schedule {
     /** Disks fill without a change of the metadata. */
     private static final long AT_REST = Duration.ofMinutes(5).toNanos();
 
-    /** Planning takes at most this part of the time in a large cluster. */
+    /** Planning takes at most this part of the time in a large cluster whose topics change all the time. */
     private static final int BUSY_PART = 10;
 
     /** A plan that took longer was waiting, or the process was frozen. */
@@ -31,8 +31,11 @@ final class Schedule {
     }
 
     boolean isDue(long now) {
-        long pause = isOutdated ? AFTER_A_CHANGE : wasComplete ? AT_REST : AFTER_AN_OBSTACLE;
-        return isUrgent || now - endedAt >= Math.max(pause, BUSY_PART * Math.min(took, LONGEST_PLAN));
+        long afterAChange = Math.max(AFTER_A_CHANGE, BUSY_PART * Math.min(took, LONGEST_PLAN));
+        long waited = now - endedAt;
+        return isUrgent
+                || (isOutdated && waited >= afterAChange)
+                || waited >= (wasComplete ? AT_REST : AFTER_AN_OBSTACLE);
     }
 
     /** Notes a plan. The plan is complete when balance has found nothing to do. */
