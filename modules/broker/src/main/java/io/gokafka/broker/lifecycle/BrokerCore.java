@@ -177,7 +177,7 @@ final class BrokerCore implements AutoCloseable {
             parts.add(job.name(), job);
         }
         status.serve(installed.routes());
-        register(directory, endpoints, kernel, status, running);
+        register(directory, endpoints, kernel, status, running, lost);
         var _ = running.ready().thenRun(() -> answers.member(identity.clusterId(), List.of()));
         parts.add("orphan search", Worker.start("orphans", ORPHAN_SEARCH, () -> deleteOrphans(host)));
     }
@@ -255,7 +255,8 @@ final class BrokerCore implements AutoCloseable {
             Map<String, HostPort> endpoints,
             KernelServices kernel,
             StatusView status,
-            RunningBroker running) {
+            RunningBroker running,
+            Optional<LostBrokerWatch> lost) {
         RecoveryFence fence = parts.add(
                 "recovery fence",
                 new RecoveryFence(
@@ -268,7 +269,8 @@ final class BrokerCore implements AutoCloseable {
                         metadata,
                         consensus,
                         kernel.leader(),
-                        plugins.settings().get(IdentityKeys.RACK)));
+                        plugins.settings().get(IdentityKeys.RACK),
+                        () -> lost.map(LostBrokerWatch::raftAddresses).orElse(Map.of())));
         var _ = membership
                 .removed()
                 .thenRun(

@@ -1,6 +1,7 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.broker.datadir.ClusterGeneration;
@@ -59,10 +60,19 @@ final class LostBrokerWatch implements LostBrokersInService {
 
     /** The addresses of the lost brokers that no member has taken over. */
     Map<BrokerId, HostPort> addresses() {
+        return addresses(transport);
+    }
+
+    /** The same of the raft addresses. */
+    Map<BrokerId, HostPort> raftAddresses() {
+        return addresses(BrokerInfo.RAFT);
+    }
+
+    private Map<BrokerId, HostPort> addresses(String endpoint) {
         Map<BrokerId, HostPort> addresses = new TreeMap<>();
         if (clock.instant().isBefore(lost.since().plus(WATCHED_FOR))) {
             lost.endpoints().stream()
-                    .filter(each -> each.name().equals(transport) && !isOfMember(each.address()))
+                    .filter(each -> each.name().equals(endpoint) && !isOfMember(each.address()))
                     .forEach(each -> addresses.put(each.broker(), each.address()));
         }
         return addresses;
@@ -95,7 +105,7 @@ final class LostBrokerWatch implements LostBrokersInService {
 
     private boolean isOfMember(HostPort address) {
         return image.get().brokers().stream()
-                .anyMatch(member -> address.equals(member.endpoints().get(transport)));
+                .anyMatch(member -> member.endpoints().containsValue(address));
     }
 
     /** The same cluster id, with a member at an address where this cluster has none. */

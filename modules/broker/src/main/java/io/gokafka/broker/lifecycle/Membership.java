@@ -18,11 +18,13 @@ import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -43,16 +45,21 @@ final class Membership implements AutoCloseable {
     private final MetadataLeader leader;
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
+    private final Supplier<Map<BrokerId, HostPort>> lost;
     private final Worker worker;
+    private Map<BrokerId, HostPort> lostCalled = Map.of();
     private boolean seenAsMember;
 
+    /** @param lost the raft addresses of brokers that a recovery left out; the calls keep an empty broker there from founding a cluster */
     Membership(
             DataDirectory directory,
             Map<String, HostPort> endpoints,
             ClusterMetadata metadata,
             Consensus consensus,
             MetadataLeader leader,
-            Optional<String> rack) {
+            Optional<String> rack,
+            Supplier<Map<BrokerId, HostPort>> lost) {
+        this.lost = lost;
         this.rack = rack;
         this.directory = directory;
         this.founders = FoundersFile.read(directory, directory.identity().orElseThrow());
@@ -148,9 +155,13 @@ final class Membership implements AutoCloseable {
                 .filter(b -> b.endpoints().containsKey(BrokerInfo.RAFT))
                 .collect(Collectors.toMap(b -> b.id(), b -> b.endpoints().get(BrokerInfo.RAFT)));
         Identity member = identity().asMember(peers, metadata.voters());
-        if (!member.equals(identity())) {
+        Map<BrokerId, HostPort> lostNow = lost.get();
+        if (!member.equals(identity()) || !lostNow.equals(lostCalled)) {
             directory.store(member);
-            consensus.updatePeers(peers);
+            Map<BrokerId, HostPort> called = new HashMap<>(lostNow);
+            called.putAll(peers);
+            consensus.updatePeers(called);
+            lostCalled = lostNow;
         }
     }
 

@@ -52,6 +52,7 @@ public final class RecoveredMetadata {
         for (BrokerRegistered broker : image.brokers()) {
             if (decided.survivors().contains(broker.id())) {
                 changes.add(registered(broker, broker.number()));
+                backInService(broker.id(), image.balance(), changes);
             } else {
                 changes.add(registered(broker, state.nextNumber() + UNKNOWN_BROKERS - 1)); // numbers are not used again
                 changes.add(new ClusterRecord.BrokerRemoved(broker.id()));
@@ -77,6 +78,16 @@ public final class RecoveredMetadata {
                     .toList();
             changes.add(new ClusterRecord.ReplicasMoved(topic.id(), p, replicas, old.factor(), List.of()));
             changes.add(new ClusterRecord.LeaderChanged(topic.id(), p, replicas.getFirst(), decided.term()));
+        }
+    }
+
+    /** A drained broker leads nothing, and repair moves the replicas off a broker that it has given up. */
+    private static void backInService(BrokerId survivor, BalanceImage balance, List<ClusterRecord> changes) {
+        if (balance.drained().contains(survivor)) {
+            changes.add(new ClusterRecord.DrainSet(survivor, false));
+        }
+        if (balance.lost().contains(survivor)) {
+            changes.add(new ClusterRecord.LossSet(survivor, false));
         }
     }
 

@@ -21,6 +21,7 @@ import io.gokafka.broker.fake.Logged;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.tck.consensus.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,10 +93,16 @@ final class AfterRecoveryTest {
 
     private String refusedStart() {
         Map<String, String> settings = Map.of(
-                "data-dir", folder.toString(),
-                "grpc-addr", "127.0.0.1:0",
-                "http-addr", "127.0.0.1:0",
-                "transports", "grpc");
+                "data-dir",
+                folder.toString(),
+                "grpc-addr",
+                "127.0.0.1:0",
+                "http-addr",
+                "127.0.0.1:0",
+                "raft-addr",
+                "127.0.0.1:" + FreePorts.next(),
+                "transports",
+                "grpc");
         ConfigException refusal = assertThrows(
                 ConfigException.class,
                 () -> BrokerStartup.start(

@@ -171,6 +171,21 @@ final class RecoveryTest {
                 outlook(a, Map.of(a, export(a), b, export(b), c, export(c))).stage());
     }
 
+    @Test
+    void aSurvivorThatWasNoVoterOfTheMetadataBecomesTheOnlyOne() {
+        Path a = survivorA("a", "file");
+        World.change(a, logs -> {
+            try (ReplicaStore store = logs.open(LogId.CLUSTER, LogConfig.DEFAULT)) {
+                append(store.log(), VotersEntry.toBatch(List.of(B), true, TestBatches.TIME), TERM + 1);
+            }
+        });
+        assertEquals(List.of(B), outlook(a, Map.of()).metadataVoters());
+
+        recover(a, Map.of(), UnaryOperator.identity());
+
+        assertRecoveredAlone(a);
+    }
+
     /** The replica's state would pass over new entries up to the snapshot's index. */
     @Test
     void aReplicaThatWasBeingFilledContinuesAfterItsSnapshot() {

@@ -90,6 +90,9 @@ public final class RecoveryRun implements Runs {
         expectFenced(lost.subList(0, 1 + cluster.chance().below(LOST)));
         for (Machine machine : lost) {
             machine.replaceDisk();
+            if (cluster.chance().below(2) == 0) {
+                machine.joinThrough(List.of()); // only the survivors' calls keep it from founding a cluster
+            }
             operator.addBroker(machine);
         }
         awaitService(workload);
