@@ -7,8 +7,8 @@ final class Schedule {
     private static final long AFTER_A_CHANGE = Duration.ofSeconds(2).toNanos();
     private static final long AFTER_AN_OBSTACLE = Duration.ofSeconds(10).toNanos();
 
-    /** Disks fill without a change of the metadata. */
-    private static final long AT_REST = Duration.ofMinutes(5).toNanos();
+    /** Disks fill, and get room again, without a change of the metadata. */
+    private static final long AT_REST = Duration.ofMinutes(1).toNanos();
 
     /** Planning takes at most this part of the time in a large cluster whose topics change all the time. */
     private static final int BUSY_PART = 10;

@@ -284,6 +284,19 @@ final class BalanceJobTest {
     }
 
     @Test
+    void balanceNoticesWithinAMinuteThatDisksHaveRoomAgain() throws InterruptedException {
+        clusterOf(3);
+        cluster.free = 0;
+        join(4);
+        assertStill(DELAY + 5);
+
+        cluster.free = FakeCluster.DISK;
+        run(70);
+
+        assertEven();
+    }
+
+    @Test
     void repairWaitsForDiskSpace() throws InterruptedException {
         clusterOf(4);
         cluster.alive.remove(id(4));
