@@ -46,6 +46,9 @@ final class UnaryCall<T extends Request<R>, R extends Response, Q extends Messag
 
     CompletableFuture<R> start(Channel channel, RequestContext context, Duration usualPatience) {
         Duration patience = mapping.patience(request, usualPatience);
+        // Written first: gRPC throws on its own thread when the channel is replaced between a call's start and its
+        // message.
+        Q sent = mapping.write(request);
         ClientCall<Q, A> call = channel.newCall(
                 mapping.method(),
                 CallOptions.DEFAULT
@@ -65,7 +68,7 @@ final class UnaryCall<T extends Request<R>, R extends Response, Q extends Messag
             return answer;
         }
         call.request(2); // one more than there is, so that the end is not waited for
-        call.sendMessage(mapping.write(request));
+        call.sendMessage(sent);
         call.halfClose();
         return answer;
     }
