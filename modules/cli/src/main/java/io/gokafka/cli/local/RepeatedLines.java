@@ -39,6 +39,7 @@ final class RepeatedLines {
     static final List<String> COMPLETE = List.of(
             // These loggers bound their lines themselves.
             "io.gokafka.broker.feature.management.incident.IncidentWatch",
+            "io.gokafka.broker.hosting.Scrub",
             "io.gokafka.broker.security.",
             "io.gokafka.api.security.",
             // Each line of these loggers is the only trace of lost records or offsets.
