@@ -95,7 +95,7 @@ groups:
         annotations:
           summary: "Partitions have had elections for half an hour. Look at the network and the load of the brokers."
       - alert: GokafkaMovesStandStill
-        expr: max by (job) (min_over_time(gokafka_cluster_partitions_moving[15m]) > 0 and changes(gokafka_cluster_move_left_bytes[15m]) == 0)
+        expr: max by (job) (min_over_time(gokafka_cluster_partitions_moving[15m]) > 0 and changes(gokafka_cluster_move_copied_bytes[15m]) == 0)
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -15,7 +15,7 @@ tests:
       - {series: 'jvm_memory_used_bytes{job="k",instance="a",area="heap"}', values: 95x14 30 95x6 30 95x6}
       - {series: 'jvm_memory_max_bytes{job="k",instance="a",area="heap"}', values: 100x30}
       - {series: 'gokafka_cluster_partitions_moving{job="k",instance="a"}', values: 1x30}
-      - {series: 'gokafka_cluster_move_left_bytes{job="k",instance="a"}', values: 500-10x30}
+      - {series: 'gokafka_cluster_move_copied_bytes{job="k",instance="a"}', values: 0+10x30}
       # Another program, which is not ours to judge.
       - {series: 'process_start_time_seconds{job="other",instance="x"}', values: 1+1x30}
     promql_expr_test:
@@ -26,10 +26,11 @@ tests:
     interval: 1m
     input_series:
       - {series: 'gokafka_cluster_partitions_moving{job="k",instance="a"}', values: 1x40}
-      - {series: 'gokafka_cluster_move_left_bytes{job="k",instance="a"}', values: 500x40}
+      - {series: 'gokafka_cluster_move_left_bytes{job="k",instance="a"}', values: 500+10x40} # producers go on
+      - {series: 'gokafka_cluster_move_copied_bytes{job="k",instance="a"}', values: 20x40}
       - {series: 'gokafka_cluster_topics_uneven{job="k",instance="a"}', values: 1x40}
       - {series: 'gokafka_cluster_partitions_moving{job="slow",instance="b"}', values: 1x40}
-      - {series: 'gokafka_cluster_move_left_bytes{job="slow",instance="b"}', values: 500-1x40}
+      - {series: 'gokafka_cluster_move_copied_bytes{job="slow",instance="b"}', values: 0+1x40}
     promql_expr_test:
       - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
         eval_time: 40m
@@ -59,7 +60,7 @@ tests:
       - {series: 'gokafka_cluster_partitions_under_replicated{job="k",instance="a"}', values: 5x30}
       - {series: 'gokafka_other_cluster_answers_total{job="k",instance="a"}', values: 0+6x30}
       - {series: 'gokafka_cluster_partitions_moving{job="k",instance="a"}', values: 1x30}
-      - {series: 'gokafka_cluster_move_left_bytes{job="k",instance="a"}', values: 500x30}
+      - {series: 'gokafka_cluster_move_copied_bytes{job="k",instance="a"}', values: 0x30}
       - {series: 'gokafka_cluster_topics_uneven{job="k",instance="a"}', values: 1x30}
       - {series: 'gokafka_elections_won_total{job="k",instance="a"}', values: 0+1x40}
       - {series: 'gokafka_brokers_lost_total{job="k",instance="a"}', values: 0+1x30}

@@ -111,6 +111,10 @@ public record MetricsPage(
                 .add(status.moves().size());
         out.gauge("gokafka_cluster_move_left_bytes", "Bytes that all moves still have to copy.")
                 .add(status.bytesLeftToMove());
+        out.gauge("gokafka_cluster_move_copied_bytes", "Bytes that the moves in progress have copied.")
+                .add(status.moves().stream()
+                        .mapToLong(DescribeStatus.Move::copied)
+                        .sum());
         out.gauge("gokafka_cluster_topics_uneven", "Topics whose partitions have different replication factors.")
                 .add(survey.topics().values().stream()
                         .filter(TopicFigures::isUneven)
