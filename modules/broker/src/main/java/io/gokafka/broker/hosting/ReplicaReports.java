@@ -19,7 +19,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Threading: safe for use by several threads. {@link ReplicaWatch} keeps it up to date.
  */
 public final class ReplicaReports {
-    private static final String BEHIND = "it has not caught up with the partition's leader";
+    /** The reason for a replica that works, but lacks committed records. */
+    public static final String BEHIND = "it has not caught up with the partition's leader";
 
     private final Absences absences;
     private final Map<PartitionKey, Set<BrokerId>> behind = new ConcurrentHashMap<>();

@@ -13,6 +13,7 @@ import io.gokafka.api.transport.ReadAdvice;
 import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.ReplicaReport;
+import io.gokafka.broker.hosting.ReplicaReports;
 import io.gokafka.broker.hosting.ReplicaWatch;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -199,16 +200,37 @@ public final class ClusterDirectory {
         Optional<ClusterImage.Leader> leader = last.filter(
                 l -> reachable.contains(l.broker()) && !hosted.reports().hasEnded(key, l.broker(), l.term()));
         // Without a leader as well: those whom the group counts on are not yet those whom the metadata wants.
-        List<BrokerId> replicas = own.filter(s -> s.isLeader() || leader.isEmpty())
-                .map(GroupStatus::voters)
-                .orElse(topic.replicas(number));
+        Optional<List<BrokerId>> voters =
+                own.filter(s -> s.isLeader() || leader.isEmpty()).map(GroupStatus::voters);
+        ClusterImage.Placement placement = topic.placements().get(number);
+        List<BrokerId> replicas = voters.orElse(placement.replicas());
+        Optional<BrokerId> lastLeader = last.map(ClusterImage.Leader::broker);
+        List<BrokerId> available = available(key, replicas, reachable, lastLeader);
+        if (voters.isEmpty() && placement.isMoving()) {
+            available.removeAll(
+                    unfilled(placement, available(key, placement.from(), reachable, lastLeader), lastLeader));
+        }
         return new Metadata.Partition(
                 number,
                 leader.map(ClusterImage.Leader::broker),
                 last.map(ClusterImage.Leader::term)
                         .orElseGet(() -> own.map(s -> s.role().term()).orElse(0L)),
                 replicas,
-                available(key, replicas, reachable, last.map(ClusterImage.Leader::broker)));
+                available);
+    }
+
+    /**
+     * The new replicas of a move that do not count as in sync. Only the leader knows how far their copies are. So a new replica counts only in
+     * the place of an old replica that leaves and is still in sync, and a partition under repair stays under-replicated until the move ends.
+     */
+    private static List<BrokerId> unfilled(
+            ClusterImage.Placement move, List<BrokerId> oldInSync, Optional<BrokerId> leader) {
+        long leaving =
+                oldInSync.stream().filter(id -> !move.replicas().contains(id)).count();
+        return move.replicas().stream()
+                .filter(id -> !move.from().contains(id) && !leader.equals(Optional.of(id)))
+                .skip(leaving)
+                .toList();
     }
 
     /** No stream: clients ask for thousands of partitions at a time, and most often while leaders change. */
@@ -250,7 +272,8 @@ public final class ClusterDirectory {
         for (BrokerId replica : partition.replicas()) {
             if (!partition.available().contains(replica)) {
                 PartitionKey key = new PartitionKey(topic, partition.partition());
-                missing.put(replica, reason(key, replica, partition.leader()).orElse("it cannot be reached"));
+                String otherwise = isReachable(replica) ? ReplicaReports.BEHIND : "it cannot be reached";
+                missing.put(replica, reason(key, replica, partition.leader()).orElse(otherwise));
             }
         }
         return missing;

@@ -219,7 +219,8 @@ public final class BrokerWorld implements AutoCloseable {
         if (metadata.image().broker(other).isPresent()) {
             return;
         }
-        Map<String, HostPort> endpoints = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", 2));
+        int port = metadata.image().brokers().size() + 1;
+        Map<String, HostPort> endpoints = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", port));
         Await.result(metadata.join(new JoinCluster(other, UUID.randomUUID(), endpoints, Optional.empty())));
         consensus.setReachable(Set.of(SELF, other));
     }
