@@ -142,10 +142,15 @@ final class TopicDecisions {
                             + request.total() + " would not be an increase");
         }
         checkPartitions(request.total());
-        int factor = topic.placements().getFirst().factor();
-        PartitionsAdded change =
-                new PartitionsAdded(topic.id(), factor, replicasOfNew(image, topic, request, added, reachable));
+        PartitionsAdded change = new PartitionsAdded(
+                topic.id(), factorOfNew(topic), replicasOfNew(image, topic, request, added, reachable));
         return decision(request.validateOnly() ? List.of() : List.of(change), new CreatePartitions.Result());
+    }
+
+    /** The factor of the first partition, or the higher factor that its move leads to. */
+    private static int factorOfNew(ClusterImage.Topic topic) {
+        ClusterImage.Placement first = topic.placements().getFirst();
+        return Math.max(first.factor(), first.replicas().size());
     }
 
     private static List<List<BrokerId>> replicasOfNew(
@@ -155,10 +160,9 @@ final class TopicDecisions {
             int added,
             Set<BrokerId> reachable) {
         if (request.assignments().isEmpty()) {
-            int factor = topic.placements().getFirst().factor();
             return new ReplicaPlacement(image, candidates(image, reachable))
                     .of(topic)
-                    .place(added, factor);
+                    .place(added, factorOfNew(topic));
         }
         if (request.assignments().size() != added) {
             throw AssignmentRules.refused("topic '" + topic.name() + "' would get " + added + " more partition(s), but "

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.AlterReplicationFactor;
+import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.PlannedMove;
@@ -193,6 +194,16 @@ final class BulkMoveDecisionsTest {
 
         assertEquals(1, setFactor(2).size());
         assertEquals(0, topic().lowestFactor());
+    }
+
+    @Test
+    void partitionsThatAreAddedWhileTheFactorRisesGetTheHigherFactor() {
+        given("a b");
+        setFactor(3);
+        made(TopicDecisions.addPartitions(state, new CreatePartitions("t", 3, List.of(), false), up));
+
+        Placement added = topic().placements().getLast();
+        assertEquals(List.of(3, 3), List.of(added.factor(), added.replicas().size()));
     }
 
     @Test
