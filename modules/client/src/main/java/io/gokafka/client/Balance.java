@@ -13,6 +13,14 @@ import java.util.List;
  * io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}. The code is {@code UNSUPPORTED} until all brokers are upgraded.
  * The cluster's metadata has stored a change when its method returns.
  *
+ * {@snippet :
+ * try (GokafkaClient client = GokafkaClient.connect("localhost:9092")) {
+ *     client.balance().pin("orders", List.of());
+ *     System.out.println(client.balance().dryRun());
+ *     client.balance().start();
+ * }
+ * }
+ *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class Balance {

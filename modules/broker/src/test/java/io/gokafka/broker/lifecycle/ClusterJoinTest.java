@@ -79,7 +79,7 @@ class ClusterJoinTest {
         HostPort address = nobody();
 
         RequestException late =
-                assertThrows(RequestException.class, () -> enter(List.of(address), down, Duration.ofMillis(1)));
+                assertThrows(RequestException.class, () -> enter(List.of(address), down, Duration.ZERO));
 
         assertEquals(ErrorCode.TIMEOUT, late.code());
         assertTrue(String.valueOf(late.getMessage()).contains("--join-addr names"), late::toString);
