@@ -31,6 +31,9 @@ final class ClusterEntry {
     private static final Duration REMINDER = Duration.ofMinutes(1);
     private static final int MOST_TOLD = 32;
 
+    /** Rounds must be short: the leader replaces a member at another address only for a broker that asks every few seconds. */
+    private static final Duration AFTER_MEMBER = Duration.ofSeconds(1);
+
     /**
      * The broker's cluster.
      *
@@ -72,10 +75,9 @@ final class ClusterEntry {
         }
         long deadline = System.nanoTime() + patience.toNanos();
         boolean isListed = false;
-        formerPeers.begin();
         own.free();
         // The first round does not wait for brokers that are down.
-        for (List<Reply> replies = addresses.askAll(Reply::isOfMember); ; replies = addresses.askAll(_ -> false)) {
+        for (List<Reply> replies = addresses.askAll(Duration.ZERO); ; replies = addresses.askAll(AFTER_MEMBER)) {
             isListed |= FoundingRules.isListed(self, replies);
             Optional<Entered> entered = step(replies, isListed);
             if (entered.isPresent()) {
@@ -137,11 +139,16 @@ final class ClusterEntry {
 
     private Optional<Entered> found(List<Reply> replies) throws InterruptedException {
         Optional<String> obstacle = FoundingRules.obstacle(self, replies);
-        if (obstacle.isPresent() || !formerPeers.hadTheirTime()) {
-            problem = obstacle.orElse("founding-wait has not passed");
+        if (obstacle.isPresent()) {
+            problem = obstacle.get();
             return Optional.empty();
         }
-        if (!FoundingRules.stayedFree(replies, addresses.askAll(_ -> false)) || !own.withdraw()) {
+        if (formerPeers.awaitCall()) { // the cluster may have members that join-addr does not list
+            problem = "a broker of an existing cluster has called, so this broker founds no cluster. For a new"
+                    + " cluster, stop the old cluster's brokers, and start this broker again";
+            return Optional.empty();
+        }
+        if (!FoundingRules.stayedFree(replies, addresses.askAll(AFTER_MEMBER)) || !own.withdraw()) {
             problem = "a broker of join-addr has changed meanwhile";
             return Optional.empty();
         }

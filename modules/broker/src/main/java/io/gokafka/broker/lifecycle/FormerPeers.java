@@ -19,7 +19,6 @@ final class FormerPeers implements AutoCloseable {
     private final Duration wait;
     private final BooleanSupplier listening;
     private final PeerAnswers own;
-    private long since;
     private long listeningSince;
     private @Nullable Thread listener;
     private volatile boolean wasCalled;
@@ -40,16 +39,6 @@ final class FormerPeers implements AutoCloseable {
             listeningSince = System.nanoTime();
             listener = Thread.ofVirtual().name("former-peers").start(() -> wasCalled = listening.getAsBoolean());
         }
-    }
-
-    /** The broker answers {@link ContactBroker} from now on. */
-    void begin() {
-        since = System.nanoTime();
-    }
-
-    /** Whether the members of a cluster have had their time to send {@link ContactBroker}. */
-    boolean hadTheirTime() {
-        return System.nanoTime() - since >= wait.toNanos();
     }
 
     /** Waits for a call of either kind, and tells whether one came. The replication address is free afterwards. */

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Predicate;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Asks the brokers at the addresses of {@code join-addr} whether they have a cluster.
@@ -76,10 +76,10 @@ final class JoinAddresses {
     /**
      * Asks all addresses at the same time.
      *
-     * @param isEnough ends the wait for the other addresses
-     * @return the replies in the order of the addresses; only the one reply that is enough, if there is one
+     * @param afterMember how long the other addresses have left when a member has answered
+     * @return the replies in the order of the addresses; a reply is missing only when a member has answered
      */
-    List<Reply> askAll(Predicate<Reply> isEnough) throws InterruptedException {
+    List<Reply> askAll(Duration afterMember) throws InterruptedException {
         LinkedBlockingQueue<Reply> arriving = new LinkedBlockingQueue<>();
         addresses.forEach(address -> Thread.ofVirtual().name("ask-" + address).start(() -> {
             try {
@@ -89,10 +89,14 @@ final class JoinAddresses {
             }
         }));
         List<Reply> replies = new ArrayList<>();
+        while (replies.size() < addresses.size() && replies.stream().noneMatch(Reply::isOfMember)) {
+            replies.add(arriving.take());
+        }
+        long deadline = System.nanoTime() + afterMember.toNanos();
         while (replies.size() < addresses.size()) {
-            Reply reply = arriving.take();
-            if (isEnough.test(reply)) {
-                return List.of(reply);
+            Reply reply = arriving.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            if (reply == null) {
+                break;
             }
             replies.add(reply);
         }

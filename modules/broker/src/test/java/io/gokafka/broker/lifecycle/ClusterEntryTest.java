@@ -1,0 +1,137 @@
+package io.gokafka.broker.lifecycle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.DescribeFounding;
+import io.gokafka.api.request.DescribeFounding.Founder;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.JoinCluster;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.transport.ClientTransport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+
+/** An empty broker that is the first of its own {@code join-addr}. */
+class ClusterEntryTest {
+    private static final HostPort OWN_ADDRESS = new HostPort("127.0.0.1", 1);
+    private static final Founder SELF = broker("a", OWN_ADDRESS);
+    private static final JoinCluster.Result JOINED = new JoinCluster.Result("living", List.of(), List.of(), 1);
+
+    private final HostPort second = nobodyBut(OWN_ADDRESS);
+    private final Founder other = broker("b", second);
+    private final DescribeFounding.Result free = new DescribeFounding.Result(
+            other, Optional.empty(), Optional.of(UUID.randomUUID()), List.of(SELF.id(), other.id()), List.of());
+    private final DescribeFounding.Result member =
+            new DescribeFounding.Result(other, Optional.of("living"), Optional.empty(), List.of(), List.of());
+
+    ClusterEntryTest() throws IOException {}
+
+    @Test
+    void freeBrokersFoundAClusterWhenNobodyCalls() throws Exception {
+        ClusterEntry.Entered entered =
+                enter(List.of(OWN_ADDRESS, second), () -> false, (_, _) -> CompletableFuture.completedFuture(free));
+
+        assertEquals(List.of(SELF, other), entered.founders());
+    }
+
+    /** A member that has restarted without a majority knows only the raft addresses of the others. */
+    @Test
+    void callAtTheRaftAddressKeepsListedBrokersFromFounding() throws Exception {
+        AtomicInteger questions = new AtomicInteger();
+
+        ClusterEntry.Entered entered = enter(
+                List.of(OWN_ADDRESS, second),
+                () -> true,
+                (_, request) -> CompletableFuture.completedFuture(
+                        request instanceof JoinCluster ? JOINED : questions.incrementAndGet() > 3 ? member : free));
+
+        assertEquals("living", entered.identity().clusterId());
+    }
+
+    /** The leader replaces a member at another address only when the new broker asks every few seconds. */
+    @Test
+    void silentAddressDoesNotHoldUpTheNextJoin() throws Exception {
+        HostPort silent = nobodyBut(second);
+        CompletableFuture<Response> neverAnswered = new CompletableFuture<>();
+        AtomicInteger joins = new AtomicInteger();
+
+        enter(List.of(OWN_ADDRESS, second, silent), () -> false, (address, request) -> {
+            if (address.equals(silent)) {
+                return neverAnswered;
+            } else if (request instanceof DescribeFounding) {
+                return CompletableFuture.completedFuture(member);
+            }
+            return joins.incrementAndGet() == 1
+                    ? CompletableFuture.failedFuture(new RequestException(ErrorCode.UNAVAILABLE, "not yet"))
+                    : CompletableFuture.completedFuture(JOINED);
+        });
+
+        assertEquals(2, joins.get());
+        assertFalse(neverAnswered.isCancelled(), "the broker has waited until its question timed out");
+        neverAnswered.cancel(true);
+    }
+
+    private static ClusterEntry.Entered enter(
+            List<HostPort> joinAddresses,
+            BooleanSupplier isCalled,
+            BiFunction<HostPort, Request<?>, CompletableFuture<? extends Response>> answers)
+            throws InterruptedException {
+        PeerAnswers own = new PeerAnswers(SELF.id());
+        own.listening(SELF);
+        Scripted brokers = new Scripted(answers);
+        return new ClusterEntry(
+                        own,
+                        new JoinAddresses(joinAddresses, own, "grpc", brokers, Optional.empty()),
+                        new FormerPeers(Duration.ofNanos(1), isCalled, own),
+                        new ClusterJoin(SELF, Optional.empty(), "file", brokers),
+                        ClusterEntry.PATIENCE)
+                .enter();
+    }
+
+    private static Founder broker(String name, HostPort address) {
+        return new Founder(new BrokerId(name), UUID.randomUUID(), Map.of("grpc", address, BrokerInfo.RAFT, address));
+    }
+
+    private static HostPort nobodyBut(HostPort taken) throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            int port = socket.getLocalPort();
+            return port == taken.port() ? nobodyBut(taken) : new HostPort("127.0.0.1", port);
+        }
+    }
+
+    private record Scripted(BiFunction<HostPort, Request<?>, CompletableFuture<? extends Response>> answers)
+            implements ClientTransport {
+        @Override
+        public Requests broker(HostPort address) {
+            return new Requests() {
+                @Override
+                @SuppressWarnings("unchecked") // each script answers with the result of its request
+                public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+                    return (CompletableFuture<R>) answers.apply(address, request);
+                }
+            };
+        }
+
+        @Override
+        public void close() {}
+    }
+}
