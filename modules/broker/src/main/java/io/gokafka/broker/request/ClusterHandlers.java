@@ -21,6 +21,12 @@ import java.util.concurrent.CompletableFuture;
 final class ClusterHandlers {
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
 
+    /**
+     * The joining broker must get the reason of a refusal before its request times out, and then asks again. One request alone is also
+     * too short to replace a member at another address ({@link BrokerReplacement}).
+     */
+    private static final Duration JOIN_WITHIN = Duration.ofSeconds(4);
+
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
     private final TopicCreation creation;
@@ -47,7 +53,7 @@ final class ClusterHandlers {
         new ConfigAlteration(metadata, leader).addTo(router);
         new ReassignmentHandlers(metadata, leader).addTo(router);
         router.add(JoinCluster.class, (BlockingHandler<JoinCluster, JoinCluster.Result>)
-                (request, context) -> leader.apply(request, () -> joinHere(request), context));
+                (request, context) -> leader.apply(request, () -> joinHere(request), context, JOIN_WITHIN));
         router.add(RemoveBroker.class, (BlockingHandler<RemoveBroker, RemoveBroker.Result>) this::removeBroker);
         router.add(ReportLeaders.class, (BlockingHandler<ReportLeaders, ReportLeaders.Result>)
                 (request, context) -> leader.apply(request, () -> metadata.reportLeaders(request), context));

@@ -2,19 +2,30 @@ package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.runtime.SimulatedProcess;
 import io.gokafka.simulation.runtime.Story;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Lets brokers return under their names with empty disks, and lets their old disks and processes come back. */
 final class LostDisks {
     /** Longer than a broker waits before it founds a cluster, or before a member at another address is replaced. */
     private static final Duration TEMPTATION = Duration.ofSeconds(12);
+
+    /** The default of {@code grpc-client-request-timeout}. */
+    private static final Duration GRPC_REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private final Cluster cluster;
     private final boolean hasOneList;
@@ -72,6 +83,29 @@ final class LostDisks {
         heal();
         survivor.start();
         Thread.sleep(TEMPTATION.dividedBy(4));
+        checkRefusesInTime(survivor, others.getFirst());
+    }
+
+    /** A joining broker logs the reason of a refusal. It cannot when its request has timed out before. */
+    private void checkRefusesInTime(Machine survivor, Machine joining) throws InterruptedException {
+        JoinCluster request = new JoinCluster(
+                joining.id(),
+                new UUID(0, 1),
+                Map.of(BrokerInfo.RAFT, joining.address(Machine.NATIVE_PORT)),
+                Optional.empty(),
+                FeatureLevel.NEWEST.number(),
+                Optional.empty());
+        try {
+            new NativeCalls(cluster, Cluster.OPERATOR)
+                    .broker(survivor.address(Machine.NATIVE_PORT))
+                    .submit(request, RequestContext.LOCAL)
+                    .get(GRPC_REQUEST_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+            throw new Violation(survivor + " has taken " + joining + " in without a majority");
+        } catch (ExecutionException e) {
+            Story.tell(() -> survivor + " refuses a join: " + e.getMessage());
+        } catch (TimeoutException e) {
+            throw new Violation(survivor + " does not tell a joining broker in time why it must wait", e);
+        }
     }
 
     private Machine.Volume replace(Machine machine) throws InterruptedException {
