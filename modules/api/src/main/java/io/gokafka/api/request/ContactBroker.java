@@ -7,19 +7,17 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A member calls at the address of a member that it misses. A broker with an empty disk learns where its cluster is, and a broker whose
- * disk was replaced learns that it is fenced. For brokers among themselves. A starting broker answers too.
+ * A member calls at the address of a member that it misses. A broker with an empty disk learns where its cluster is. A caller whose disk
+ * was replaced learns from the answer that it is fenced. For brokers among themselves. A starting broker answers too.
  *
  * @param clusterId the caller's cluster
  * @param id the member that the caller expects at the address
  * @param joinAddresses where the other members take {@link JoinCluster}
- * @param fenced the data directories that the cluster has replaced
  */
-public record ContactBroker(String clusterId, BrokerId id, List<HostPort> joinAddresses, List<UUID> fenced)
+public record ContactBroker(String clusterId, BrokerId id, List<HostPort> joinAddresses)
         implements Request<ContactBroker.Result> {
     public ContactBroker {
         joinAddresses = List.copyOf(joinAddresses);
-        fenced = List.copyOf(fenced);
     }
 
     @Override

@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Calls at the addresses of the members that this broker misses ({@link ContactBroker}). While the metadata has no leader, this broker may
- * be fenced without knowing it, so it calls all members. A broker that knows no members calls the addresses of {@code join-addr}.
+ * be fenced without knowing it, so it calls all members. A broker that has not loaded the metadata calls the members that its
+ * log names, and the addresses of {@code join-addr}.
  *
  * <p>Threading: one worker makes the calls, and does not wait for their answers.
  */
@@ -39,6 +41,7 @@ final class MemberContacts implements AutoCloseable {
 
     private final ClusterDirectory cluster;
     private final ClusterMetadata metadata;
+    private final LoggedMembers logged;
     private final PeerAnswers own;
     private final String transport;
     private final ClientTransport connections;
@@ -63,6 +66,7 @@ final class MemberContacts implements AutoCloseable {
         this.lost = lost;
         this.cluster = cluster;
         this.metadata = metadata;
+        this.logged = new LoggedMembers(metadata);
         this.own = own;
         this.transport = transport;
         this.connections = connections;
@@ -82,7 +86,11 @@ final class MemberContacts implements AutoCloseable {
             }
         }
         lost.get().forEach((broker, address) -> call(address, broker, members));
-        if (callsAll && members.isEmpty()) {
+        if (callsAll && !metadata.isOfThisLife()) {
+            // The log may name brokers that were removed. A call under this broker's own name invites none of them.
+            logged.get().stream()
+                    .flatMap(member -> Stream.ofNullable(member.endpoints().get(transport)))
+                    .forEach(address -> call(address, self, List.of()));
             joinAddresses.forEach(address -> call(address, self, List.of()));
         }
     }
@@ -96,7 +104,7 @@ final class MemberContacts implements AutoCloseable {
                 .sorted(Comparator.comparing(member -> !member.alive()))
                 .flatMap(member -> member.endpoint(transport).stream())
                 .toList();
-        ContactBroker request = new ContactBroker(clusterId, expected, others, own.fenced());
+        ContactBroker request = new ContactBroker(clusterId, expected, others);
         Thread.ofVirtual().name("contact-" + address).start(() -> {
             try {
                 heard(address, expected, ClusterJoin.submit(connections, address, request, ONE_TRY));

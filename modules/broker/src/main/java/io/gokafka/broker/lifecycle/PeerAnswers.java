@@ -91,7 +91,10 @@ final class PeerAnswers {
         return fenced;
     }
 
-    /** Takes note of the data directories that a member of this broker's cluster knows to be replaced. */
+    /**
+     * Takes note of the data directories that a member of this broker's cluster knows to be replaced. A fence is final, so the list must
+     * come from the metadata, or from an answer to this broker's own call. A request could be any client's.
+     */
     void heardOfFenced(List<UUID> directories) {
         if (directories.contains(self().directory())) {
             fencedItself.complete(null);
@@ -110,9 +113,6 @@ final class PeerAnswers {
     ContactBroker.Result contact(ContactBroker request) {
         Optional<String> own = note(request);
         boolean isOfSameCluster = own.equals(Optional.of(request.clusterId()));
-        if (isOfSameCluster) {
-            heardOfFenced(request.fenced());
-        }
         return new ContactBroker.Result(own, isOfSameCluster ? fenced() : List.of());
     }
 

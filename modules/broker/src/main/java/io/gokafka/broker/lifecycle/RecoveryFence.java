@@ -10,7 +10,6 @@ import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.RecoveryFile;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
-import io.gokafka.broker.metadata.LoggedBrokers;
 import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -37,6 +36,7 @@ final class RecoveryFence implements AutoCloseable {
     private final Path directory;
     private final ClusterGeneration generation;
     private final ClusterMetadata metadata;
+    private final LoggedMembers logged;
     private final Consensus consensus;
     private final String transport;
     private final Inquiry inquiry;
@@ -45,7 +45,6 @@ final class RecoveryFence implements AutoCloseable {
     private final Worker worker = Worker.of("recovery-fence", INTERVAL, this::pass);
 
     private long passes;
-    private List<BrokerRegistered> logged = List.of();
 
     /**
      * Starts the worker.
@@ -64,6 +63,7 @@ final class RecoveryFence implements AutoCloseable {
         this.generation =
                 ClusterGeneration.of(directory.identity().orElseThrow().clusterId());
         this.metadata = metadata;
+        this.logged = new LoggedMembers(metadata);
         this.consensus = consensus;
         this.transport = transport;
         this.inquiry = inquiry;
@@ -106,17 +106,8 @@ final class RecoveryFence implements AutoCloseable {
         if (metadata.isOfThisLife()) {
             askAbsent(metadata.image().brokers());
         } else if (metadata.leader().isEmpty()) {
-            askAbsent(loggedBrokers());
+            askAbsent(logged.get());
         }
-    }
-
-    private List<BrokerRegistered> loggedBrokers() {
-        try {
-            logged = logged.isEmpty() ? LoggedBrokers.of(metadata) : logged;
-        } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "the members are not read from the metadata''s log yet: {0}", e.getMessage());
-        }
-        return logged;
     }
 
     private void askAbsent(List<BrokerRegistered> members) throws InterruptedException {

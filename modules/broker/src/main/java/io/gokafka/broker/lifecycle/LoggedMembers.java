@@ -1,0 +1,29 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
+import io.gokafka.broker.metadata.LoggedBrokers;
+import java.lang.System.Logger.Level;
+import java.util.List;
+
+/** Reads {@link LoggedBrokers} once, for a worker that needs them again and again. For one thread. */
+final class LoggedMembers {
+    private static final System.Logger LOG = System.getLogger(LoggedMembers.class.getName());
+
+    private final ClusterMetadata metadata;
+    private List<BrokerRegistered> members = List.of();
+
+    LoggedMembers(ClusterMetadata metadata) {
+        this.metadata = metadata;
+    }
+
+    /** Empty while the log names no broker, or cannot be read. */
+    List<BrokerRegistered> get() {
+        try {
+            members = members.isEmpty() ? LoggedBrokers.of(metadata) : members;
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "the members are not read from the metadata''s log yet: {0}", e.getMessage());
+        }
+        return members;
+    }
+}
