@@ -14,7 +14,7 @@ import java.util.List;
  * The cluster's metadata has stored a change when its method returns.
  *
  * {@snippet :
- * try (GokafkaClient client = GokafkaClient.connect("localhost:9092")) {
+ * void start(GokafkaClient client) {
  *     client.balance().pin("orders", List.of());
  *     System.out.println(client.balance().dryRun());
  *     client.balance().start();
