@@ -29,8 +29,8 @@ public interface ConsensusProvider {
 
     /**
      * Listens at the replication address of a broker that has no cluster yet, and tells whether a broker of any cluster connects. Blocks
-     * until then, for {@code atMost}, or until the thread is interrupted. The address is free again afterwards. Called before
-     * {@link #start}, perhaps by another thread.
+     * until then, for {@code atMost}, or until the thread is interrupted. A caller that has connected in time may get longer to
+     * authenticate. The address is free again afterwards. Called before {@link #start}, perhaps by another thread.
      *
      * @return false also when the address cannot be bound, and by default
      */

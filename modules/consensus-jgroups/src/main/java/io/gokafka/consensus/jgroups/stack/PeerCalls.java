@@ -21,6 +21,9 @@ public final class PeerCalls {
 
     private static final int GREETING_MILLIS = 500;
 
+    /** The first TLS handshakes of a new process take seconds on a busy machine. The caller may give up, and call again. */
+    private static final Duration FOR_HANDSHAKES = Duration.ofSeconds(20);
+
     private PeerCalls() {}
 
     /** See {@link io.gokafka.api.consensus.ConsensusProvider#awaitPeer}. */
@@ -29,7 +32,7 @@ public final class PeerCalls {
             listener.setReuseAddress(true);
             listener.bind(new InetSocketAddress(InetAddress.getByName(bind.host()), bind.port()));
             try {
-                return awaitGreeting(listener, System.nanoTime() + atMost.toNanos());
+                return awaitBroker(listener, atMost);
             } finally {
                 listener.releaseAddress();
             }
@@ -42,7 +45,13 @@ public final class PeerCalls {
         }
     }
 
-    private static boolean awaitGreeting(PeerListener listener, long deadline) throws InterruptedException {
+    static boolean awaitBroker(PeerListener listener, Duration atMost) throws InterruptedException {
+        return awaitGreeting(listener, atMost)
+                || (listener.wasCalledWithTls() && awaitGreeting(listener, FOR_HANDSHAKES));
+    }
+
+    private static boolean awaitGreeting(PeerListener listener, Duration atMost) throws InterruptedException {
+        long deadline = System.nanoTime() + atMost.toNanos();
         while (true) {
             Optional<Socket> caller = listener.accept(Duration.ofNanos(deadline - System.nanoTime()));
             if (caller.isEmpty() || greets(caller.get())) {

@@ -60,6 +60,7 @@ final class PeerListener extends TlsSocket.Server {
     private final PortGuard guard;
     private final BlockingQueue<TlsSocket> admitted = new LinkedBlockingQueue<>(MOST_ENTERING);
     private final CompletableFuture<Void> acceptingEnded = new CompletableFuture<>();
+    private volatile boolean hadConnection;
 
     PeerListener(Security security) throws IOException {
         this(security, System::nanoTime);
@@ -89,6 +90,7 @@ final class PeerListener extends TlsSocket.Server {
         while (!isClosed()) {
             try {
                 TlsSocket socket = super.accept();
+                hadConnection = true;
                 Admission admission = guard.admitStranger(
                                 (InetSocketAddress) socket.getRemoteSocketAddress(), () -> Util.close(socket))
                         .orElseThrow();
@@ -152,6 +154,11 @@ final class PeerListener extends TlsSocket.Server {
     /** The next broker's connection; empty when none comes in time. */
     Optional<Socket> accept(Duration atMost) throws InterruptedException {
         return Optional.ofNullable(admitted.poll(atMost.toNanos(), TimeUnit.NANOSECONDS));
+    }
+
+    /** Whether someone has connected whom only a TLS handshake can show to be a broker. */
+    boolean wasCalledWithTls() {
+        return hadConnection && security.tls().isPresent();
     }
 
     /** Closes a listener that is bound. The system keeps the address until the accepting thread has noticed, so this waits for that. */

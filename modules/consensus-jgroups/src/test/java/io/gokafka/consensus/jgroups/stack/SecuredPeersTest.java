@@ -136,6 +136,22 @@ class SecuredPeersTest {
         }
     }
 
+    /** An empty broker that missed such a call would found a second cluster. */
+    @Test
+    void memberIsHeardWhenItsHandshakeEndsAfterTheFoundingWait() throws Exception {
+        try (PeerListener listener = new PeerListener(security());
+                Socket secondCall = new PeerSockets(security()).createSocket("test")) {
+            listener.bind(first.toSocketAddress(), 1);
+            new Socket(first.host(), first.port()).close(); // the member gives up its first handshake
+            Await.until("the first call has come", listener::wasCalledWithTls);
+            handshake = COLD;
+            secondCall.connect(first.toSocketAddress(), 1000);
+            secondCall.getOutputStream().write(new byte[] {'b', 'e', 'l', 'a'});
+
+            assertTrue(PeerCalls.awaitBroker(listener, Duration.ZERO));
+        }
+    }
+
     private static boolean takesAByte(Socket socket) {
         try {
             socket.getOutputStream().write(0);
