@@ -236,7 +236,7 @@ public final class PartitionHost implements AutoCloseable {
             return troubles.isBroken(key) || recover(topic, key, partition, fault.get());
         }
         configure(key, partition, topic);
-        return voters.align(key, partition.replica(), image.balance().leaderFirst(replicas)) && replicas.contains(self);
+        return voters.align(key, partition.replica(), replicas, image.balance()) && replicas.contains(self);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.GroupStatus;
+import io.gokafka.broker.metadata.BalanceImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
@@ -35,11 +36,12 @@ final class VotersAlignment {
     }
 
     /** Returns whether there is nothing to change, until this broker begins to lead or others are wanted. */
-    boolean align(PartitionKey key, Replica replica, List<BrokerId> wanted) {
+    boolean align(PartitionKey key, Replica replica, List<BrokerId> replicas, BalanceImage balance) {
         List<BrokerId> asked = changing.get(key);
         if (!replica.isLeader()) {
             return true;
         }
+        List<BrokerId> wanted = wanted(replica, replicas, balance);
         if (asked == null ? isAligned(replica, wanted) : asked.equals(wanted)) {
             return asked == null;
         }
@@ -54,6 +56,16 @@ final class VotersAlignment {
             }
         });
         return false;
+    }
+
+    /** A move changes the order of the voters only when a new replica has caught up. A drain cannot wait for that, so its order comes first. */
+    private static List<BrokerId> wanted(Replica replica, List<BrokerId> replicas, BalanceImage balance) {
+        if (balance.drained().isEmpty()) {
+            return replicas;
+        }
+        List<BrokerId> present = replica.status().map(GroupStatus::voters).orElse(replicas);
+        List<BrokerId> reordered = balance.leaderFirst(present);
+        return present.containsAll(replicas) || reordered.equals(present) ? balance.leaderFirst(replicas) : reordered;
     }
 
     private static boolean isAligned(Replica replica, List<BrokerId> wanted) {

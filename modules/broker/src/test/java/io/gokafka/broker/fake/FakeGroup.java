@@ -39,6 +39,7 @@ public final class FakeGroup implements ReplicaGroup {
     private final Deque<ConsensusException> refusals = new ArrayDeque<>();
     private Map<BrokerId, Long> matches = Map.of();
     private List<BrokerId> voters;
+    private boolean holdsNewVoters;
     private volatile Role role = new Role.Follower(0, Optional.empty());
     private volatile Runnable beforePropose = () -> {};
     private boolean commitsAtOnce = true;
@@ -306,8 +307,16 @@ public final class FakeGroup implements ReplicaGroup {
 
     @Override
     public synchronized CompletableFuture<Void> changeVoters(List<BrokerId> wanted) {
+        if (holdsNewVoters && !voters.containsAll(wanted)) {
+            return new CompletableFuture<>();
+        }
         voters = List.copyOf(wanted);
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** From now on no new voter catches up, so a change that adds one never ends. */
+    public synchronized void holdNewVoters() {
+        holdsNewVoters = true;
     }
 
     /** This replica is no voter any more. */

@@ -4,17 +4,23 @@ import static io.gokafka.broker.fake.TestBatches.plain;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
+import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -35,6 +41,32 @@ final class PartitionHostTest extends HostFixture {
         Await.result(world.send(new DeleteTopic("orders")));
         Await.until("none is there", () -> world.hosted.all().isEmpty());
         Await.until("nor is its log", () -> !uncheckedNames().contains(log.value()));
+    }
+
+    @Test
+    void aDrainedBrokerStopsBeingThePreferredLeaderWhileAMoveStillCopies() {
+        BrokerId third = new BrokerId("third");
+        world.join(OTHER);
+        Await.result(world.metadata.createTopic(
+                new CreateTopic("orders", 0, 0, Map.of(), false, List.of(List.of(BrokerWorld.SELF, OTHER)))));
+        Await.until(
+                "the partition is led",
+                () -> world.hosted
+                        .find("orders", 0)
+                        .filter(partition -> partition.replica().isLeader())
+                        .isPresent());
+        FakeGroup group = world.group("orders", 0);
+        group.holdNewVoters();
+        world.join(third);
+        Await.result(world.metadata.raiseLevel(
+                FeatureLevel.NEWEST, world.metadata.image().brokers()));
+        Await.result(world.metadata.reassign(
+                new ReassignPartition("orders", 0, Optional.of(List.of(BrokerWorld.SELF, third)))));
+
+        Await.result(world.metadata.change(_ -> List.of(new ClusterRecord.DrainSet(BrokerWorld.SELF, true))));
+
+        Await.until(
+                "the other voter is preferred", () -> group.status().voters().equals(List.of(OTHER, BrokerWorld.SELF)));
     }
 
     private List<String> uncheckedNames() {
