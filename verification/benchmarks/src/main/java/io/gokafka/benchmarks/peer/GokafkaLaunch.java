@@ -1,6 +1,7 @@
 package io.gokafka.benchmarks.peer;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,14 +9,26 @@ import java.util.List;
 import java.util.Map;
 
 /** Starts brokers of the image: the first founds the cluster, the others join it. */
-record GokafkaLaunch(Path image, Map<String, List<String>> addresses, String founder, Map<String, String> settings)
+record GokafkaLaunch(
+        Path image,
+        Map<String, List<String>> addresses,
+        String founder,
+        List<String> founderFlags,
+        Map<String, String> settings)
         implements Peer.Launch {
     static GokafkaLaunch of(Path image, List<Node> nodes, Map<String, String> settings) throws IOException {
         Map<String, List<String>> addresses = new HashMap<>();
         for (Node node : nodes) {
             addresses.put(node.id(), List.of(Peer.freeAddress(), Peer.freeAddress()));
         }
-        return new GokafkaLaunch(image, addresses, nodes.getFirst().id(), settings);
+        return new GokafkaLaunch(image, addresses, nodes.getFirst().id(), founderFlags(image), settings);
+    }
+
+    /** The founder does not wait for former peers, as Kafka's storage is formatted before its start. Earlier versions lack the setting. */
+    private static List<String> founderFlags(Path image) throws IOException {
+        Path reference = image.resolve("conf/gokafka.properties");
+        boolean waits = Files.exists(reference) && Files.readString(reference).contains("founding-wait");
+        return waits ? List.of("--set", "founding-wait=0ms") : List.of();
     }
 
     @Override
@@ -42,7 +55,7 @@ record GokafkaLaunch(Path image, Map<String, List<String>> addresses, String fou
                 "--http-addr",
                 node.http()));
         if (!again && node.id().equals(founder)) {
-            command.addAll(List.of("--set", "founding-wait=0ms")); // Kafka's storage is formatted before its start
+            command.addAll(founderFlags);
         }
         if (!again && !node.id().equals(founder)) {
             command.addAll(List.of(
