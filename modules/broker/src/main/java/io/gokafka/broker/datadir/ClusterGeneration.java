@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * The parts of the cluster id that brokers use among themselves. Each recovery gives the cluster a new id, {@code ID~COUNT-TOKEN}, so brokers
- * of every version take the lost brokers for another cluster. Clients are told {@code ID}, which never changes.
+ * of every version take the lost brokers for another cluster. Clients see only {@code ID}, which never changes.
  *
  * @param publicId the id that the cluster was founded with
  * @param recoveries how often the cluster was recovered, from 0

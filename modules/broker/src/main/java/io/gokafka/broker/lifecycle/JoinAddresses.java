@@ -63,7 +63,7 @@ final class JoinAddresses {
         this.tls = tls;
     }
 
-    /** Whether there is no address but those that this broker advertises. */
+    /** Whether {@code join-addr} is empty, or lists only this broker's advertised addresses. */
     boolean nameNoOtherBroker() {
         return addresses.stream().allMatch(this::isOwn);
     }

@@ -39,7 +39,7 @@ public record BalanceImage(Mode mode, Map<UUID, Set<Integer>> pins, Set<BrokerId
     }
 
     /**
-     * The voters of a group with the broker first that shall lead now: the first voter that is not drained. The metadata keeps the original
+     * Reorders a group's voters, so that the first voter that is not drained is the preferred leader. The metadata keeps the original
      * order, so leadership returns when the drain ends.
      */
     public List<BrokerId> leaderFirst(List<BrokerId> voters) {

@@ -66,7 +66,7 @@ final class TopicLayout {
         }
     }
 
-    /** Adds replicas until a partition has so many; false when there are too few candidates. */
+    /** Adds replicas until a partition has {@code count} replicas; false when there are too few candidates. */
     boolean grow(int partition, int count) {
         List<BrokerId> present = replicas.get(partition);
         while (present.size() < count) {
@@ -82,7 +82,7 @@ final class TopicLayout {
         return true;
     }
 
-    /** Removes replicas until a partition has so many: first those that are down, or are still being copied. The preferred leader goes last. */
+    /** Removes replicas until a partition has {@code count}. Replicas that are down or still being copied go first, the preferred leader last. */
     void shrink(int partition, int count, Set<BrokerId> reachable) {
         List<BrokerId> present = replicas.get(partition);
         Placement old = before.get(partition);

@@ -55,7 +55,7 @@ public final class StoppedBroker implements AutoCloseable {
         return identity().broker();
     }
 
-    /** The id of its cluster, as clients are told it. */
+    /** The cluster id that clients see. */
     public String clusterId() {
         return ClusterGeneration.of(identity().clusterId()).publicId();
     }

@@ -23,7 +23,7 @@ record ThrottleHandlers(ClusterMetadata metadata, MetadataLeader leader, long co
         router.addBlocking(DescribeThrottles.class, (_, _) -> ThrottleDecisions.describe(metadata.image(), configured));
     }
 
-    /** Whoever asks this broker next sees the change. */
+    /** Waits for this broker's metadata to show the change, so that the client's next request sees the new rates. */
     private AlterThrottle.Result alter(AlterThrottle request, RequestContext context) throws InterruptedException {
         try {
             var _ = leader.apply(request, () -> metadata.alterThrottle(request), context);

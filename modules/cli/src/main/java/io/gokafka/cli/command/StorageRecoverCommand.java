@@ -149,7 +149,7 @@ final class StorageRecoverCommand implements Command {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(raft.host(), raft.port()), CONNECT_MILLIS);
         } catch (IOException _) {
-            return;
+            return; // expected of a lost broker; only the operator's --accept-loss says that its data is gone
         }
         throw CliException.usage("nothing was changed: broker '" + broker + "' seems to run, because its raft address "
                 + raft + " accepts connections. If that broker has its data, stop it and keep it by --export and"

@@ -146,7 +146,7 @@ final class TopicsAlterCommand implements Command {
     }
 
     /**
-     * The changes are made one after the other: whoever hears of a failure must know how far the command got.
+     * The changes are made one after the other, so an error must say which changes were already made.
      *
      * @param doneBefore is added to the message of a failure
      */

@@ -112,7 +112,7 @@ public final class BrokerThrottle {
      * Asks for a turn.
      *
      * @param isFirst the first message of a copy goes before others, so that a small log does not wait for many large ones
-     * @param onGranted is run by whoever grants the turn, perhaps before this returns; it must be short
+     * @param onGranted runs on the thread that grants the turn, perhaps before this method returns, and must be short
      */
     Turn ask(BrokerId to, int mostBytes, boolean isFirst, Runnable onGranted) {
         Turn turn = new Turn(receiver(to), mostBytes, onGranted);

@@ -13,7 +13,7 @@ import java.util.Set;
  * What one walk over all partitions finds. The walk is repeated only when a topic has changed.
  *
  * @param moving the partitions that are being moved, for whatever reason
- * @param holders the brokers that shall have a replica
+ * @param holders the brokers to which the metadata assigns at least one replica
  */
 record Census(Map<String, ClusterImage.Topic> topics, Map<PartitionKey, Placement> moving, Set<BrokerId> holders) {
     static final Census NONE = new Census(Map.of(), Map.of(), Set.of());
