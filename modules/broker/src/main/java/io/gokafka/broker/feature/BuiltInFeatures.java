@@ -4,6 +4,7 @@ import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.feature.balance.BalanceFeature;
 import io.gokafka.broker.feature.group.GroupFeature;
+import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class BuiltInFeatures {
                 new TransactionFeature(CoordinatorClock.system()),
                 new GroupFeature(CoordinatorClock.system()),
                 new BalanceFeature(),
+                new LinksFeature(),
                 new ManagementFeature());
     }
 }

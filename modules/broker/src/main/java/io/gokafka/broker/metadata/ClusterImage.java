@@ -26,6 +26,7 @@ import java.util.UUID;
  * @param security users, rules and quotas
  * @param racks of the brokers that have one
  * @param throttles the rates that are set for copies to new replicas
+ * @param links the links to other clusters, and their topics
  */
 public record ClusterImage(
         List<ClusterRecord.BrokerRegistered> brokers,
@@ -40,7 +41,8 @@ public record ClusterImage(
         BalanceImage balance,
         SecurityImage security,
         Map<BrokerId, String> racks,
-        List<DescribeThrottles.Throttle> throttles) {
+        List<DescribeThrottles.Throttle> throttles,
+        LinksImage links) {
 
     /** Before anything is known. */
     public static final ClusterImage EMPTY = new ClusterImage(List.of(), Map.of(), Map.of(), Map.of(), 0);
@@ -65,7 +67,8 @@ public record ClusterImage(
                 BalanceImage.EMPTY,
                 SecurityImage.EMPTY,
                 Map.of(),
-                List.of());
+                List.of(),
+                LinksImage.EMPTY);
     }
 
     /**

@@ -273,6 +273,19 @@ public final class ClusterMetadata implements AutoCloseable {
         });
     }
 
+    /**
+     * Creates a topic as a read-only copy. Fails when the link is deleted, or has had a topic of this name.
+     *
+     * @param sourceTopic the topic's id at the source, if it has one
+     */
+    public CompletableFuture<TopicCreated> createCopy(CreateTopic request, UUID link, Optional<UUID> sourceTopic) {
+        return decide(state -> CopyDecisions.create(
+                state,
+                link,
+                sourceTopic,
+                TopicDecisions.create(state, request, consensus.reachable(), defaults, false)));
+    }
+
     /** See {@link TopicDecisions#delete}. */
     public CompletableFuture<Boolean> deleteTopic(DeleteTopic request) {
         return decide(state -> TopicDecisions.delete(state, request));

@@ -196,4 +196,57 @@ public sealed interface ClusterRecord {
 
     /** A broker stands in this rack from now on, or in none. */
     record RackSet(BrokerId broker, Optional<String> rack) implements ClusterRecord {}
+
+    /** A record of links. {@link LinksState} applies these. */
+    sealed interface LinkRecord extends ClusterRecord {}
+
+    /**
+     * A link exists, and is like this from now on.
+     *
+     * @param id unique for ever
+     * @param isPaused whether nothing is read from the source
+     * @param bytesPerSecond the most that all brokers together read from the source; 0 for no limit
+     */
+    record LinkSet(UUID id, String name, LinkSource source, LinkScope scope, boolean isPaused, long bytesPerSecond)
+            implements LinkRecord {}
+
+    /** A link is deleted. Its copies are promoted, or are deleted earlier in the same batch. */
+    record LinkDeleted(UUID id) implements LinkRecord {}
+
+    /**
+     * A topic belongs to a link, and is in this state from now on. The first such record stands before the topic's {@link TopicCreated}, in
+     * the same batch. So no broker ever sees the topic as writable.
+     *
+     * @param topic the topic's id here
+     * @param name the topic's name, here and at the source
+     * @param link the link's id
+     * @param sourceTopic the topic's id at the source; empty when the source has no topic ids
+     * @param resumes how often an operator has told the stopped partitions to try again
+     * @param acceptedGaps by partition, the offset below which an operator has accepted that records are missing
+     * @param outcome what a promotion has lost or left out, in words; empty when there is nothing to say
+     */
+    record CopySet(
+            UUID topic,
+            String name,
+            UUID link,
+            Optional<UUID> sourceTopic,
+            CopyState state,
+            int resumes,
+            Map<Integer, Long> acceptedGaps,
+            String outcome)
+            implements LinkRecord {
+        public CopySet {
+            acceptedGaps = Map.copyOf(acceptedGaps);
+        }
+
+        /** A new copy. */
+        public CopySet(UUID topic, String name, UUID link, Optional<UUID> sourceTopic) {
+            this(topic, name, link, sourceTopic, CopyState.COPYING, 0, Map.of(), "");
+        }
+
+        /** The same copy in another state. */
+        public CopySet withState(CopyState next) {
+            return new CopySet(topic, name, link, sourceTopic, next, resumes, acceptedGaps, outcome);
+        }
+    }
 }

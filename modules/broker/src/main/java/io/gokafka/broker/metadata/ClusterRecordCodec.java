@@ -149,6 +149,7 @@ final class ClusterRecordCodec {
             }
             case ClusterRecord.ThrottleSet r -> ThrottleRecords.write(r, out);
             case BalanceRecord r -> BalanceCodec.write(r, out);
+            case ClusterRecord.LinkRecord r -> LinksCodec.write(r, out);
             case ClusterRecord.AclsChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.UserChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.QuotasChanged r -> SecurityCodec.write(r, out);
@@ -180,6 +181,9 @@ final class ClusterRecordCodec {
             case PINS_SET -> BalanceCodec.readPins(in);
             case DRAIN_SET -> BalanceCodec.readDrain(in);
             case LOSS_SET -> BalanceCodec.readLoss(in);
+            case LINK_SET -> LinksCodec.readLink(in);
+            case LINK_DELETED -> new ClusterRecord.LinkDeleted(readUuid(in));
+            case COPY_SET -> LinksCodec.readCopy(in);
             case ACLS_CHANGED -> SecurityCodec.readAcls(in);
             case USER_CHANGED -> SecurityCodec.readUser(in, false);
             case USER_CHANGED_V2 -> SecurityCodec.readUser(in, true);
@@ -200,7 +204,7 @@ final class ClusterRecordCodec {
         return new TopicCreated(in.readUTF(), readUuid(in), in.readInt(), readConfigs(in), readVoters(in));
     }
 
-    private static void writeConfigs(DataOutputStream out, Map<String, String> configs) throws IOException {
+    static void writeConfigs(DataOutputStream out, Map<String, String> configs) throws IOException {
         out.writeInt(configs.size());
         for (Map.Entry<String, String> config : configs.entrySet()) {
             out.writeUTF(config.getKey());
@@ -208,7 +212,7 @@ final class ClusterRecordCodec {
         }
     }
 
-    private static Map<String, String> readConfigs(DataInputStream in) throws IOException {
+    static Map<String, String> readConfigs(DataInputStream in) throws IOException {
         int count = StoredInput.count(in);
         Map<String, String> configs = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
@@ -233,12 +237,12 @@ final class ClusterRecordCodec {
         return voters;
     }
 
-    private static void writeUuid(DataOutputStream out, UUID id) throws IOException {
+    static void writeUuid(DataOutputStream out, UUID id) throws IOException {
         out.writeLong(id.getMostSignificantBits());
         out.writeLong(id.getLeastSignificantBits());
     }
 
-    private static UUID readUuid(DataInputStream in) throws IOException {
+    static UUID readUuid(DataInputStream in) throws IOException {
         return new UUID(in.readLong(), in.readLong());
     }
 

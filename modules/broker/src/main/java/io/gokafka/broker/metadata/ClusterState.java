@@ -59,6 +59,7 @@ public final class ClusterState implements ReplicatedState {
     private final Map<PartitionKey, Leader> leaders = new HashMap<>();
     private final GroupConfigs groupConfigs = new GroupConfigs();
     private final BalanceState balance = new BalanceState();
+    private final LinksState links = new LinksState();
     private final SecurityState security = new SecurityState();
     private final Map<BrokerId, String> racks = new HashMap<>();
     private List<UUID> fenced = List.of();
@@ -105,7 +106,8 @@ public final class ClusterState implements ReplicatedState {
                     balance.view(),
                     security.view(),
                     Map.copyOf(racks),
-                    throttles);
+                    throttles,
+                    links.view());
             published = image;
         }
         return image;
@@ -150,6 +152,7 @@ public final class ClusterState implements ReplicatedState {
                 balance.levelRaised(level, lastNumber > 0);
             }
             case BalanceRecord r -> balance.apply(r);
+            case ClusterRecord.LinkRecord r -> links.apply(r);
             case SecretSet r -> secret = r.secret();
             case GroupConfigured r -> groupConfigs.apply(r);
             case ClusterRecord.ThrottleSet r -> throttles = ThrottleRecords.apply(throttles, r.throttle());
@@ -164,6 +167,7 @@ public final class ClusterState implements ReplicatedState {
         if (name != null) {
             topics.remove(name);
             balance.topicDeleted(id);
+            links.topicDeleted(id);
             leaders.keySet().removeIf(k -> k.topic().equals(id));
         }
     }
@@ -203,6 +207,7 @@ public final class ClusterState implements ReplicatedState {
         records.addAll(groupConfigs.records());
         throttles.forEach(throttle -> records.add(new ClusterRecord.ThrottleSet(throttle)));
         records.addAll(balance.records());
+        records.addAll(links.records());
         records.addAll(security.records());
         racks.forEach((broker, rack) -> records.add(new ClusterRecord.RackSet(broker, Optional.of(rack))));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -228,6 +233,7 @@ public final class ClusterState implements ReplicatedState {
         groupConfigs.clear();
         throttles = List.of();
         balance.clear();
+        links.clear();
         security.clear();
         racks.clear();
         level = FeatureLevel.BASE;

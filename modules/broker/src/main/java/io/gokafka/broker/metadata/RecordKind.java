@@ -32,6 +32,9 @@ enum RecordKind {
     PINS_SET(21, 1, FeatureLevel.OPERATIONS),
     DRAIN_SET(22, 1, FeatureLevel.OPERATIONS),
     LOSS_SET(23, 1, FeatureLevel.OPERATIONS),
+    LINK_SET(32, 1, FeatureLevel.LINKS),
+    LINK_DELETED(33, 1, FeatureLevel.LINKS),
+    COPY_SET(34, 1, FeatureLevel.LINKS),
     USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
     QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
 

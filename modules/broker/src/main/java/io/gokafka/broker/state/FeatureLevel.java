@@ -46,7 +46,10 @@ public enum FeatureLevel {
     ACCOUNTS(7, Map.of()),
 
     /** The metadata has the state of balancing and of throttles, and knows replaced disks and recoveries. */
-    OPERATIONS(8, Map.of());
+    OPERATIONS(8, Map.of()),
+
+    /** The metadata has links and their topics, and the logs of those topics have the marks of copies. */
+    LINKS(9, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];

@@ -50,6 +50,16 @@ class MetadataFuzzTest {
                     new ClusterRecord.PinsSet(ID, List.of(0), true),
                     new ClusterRecord.DrainSet(A, true),
                     new ClusterRecord.LossSet(A, true),
+                    new ClusterRecord.LinkSet(
+                            ID,
+                            "old",
+                            new LinkSource("kafka", List.of(new HostPort("::1", 9092)), Map.of("a", "b"), "source"),
+                            new LinkScope(List.of("o*"), List.of("old"), List.of("*"), true, false, 3),
+                            false,
+                            1_000),
+                    new ClusterRecord.CopySet(
+                            ID, "orders", ID, Optional.of(ID), CopyState.SEALING, 1, Map.of(0, 7L), "lost"),
+                    new ClusterRecord.LinkDeleted(new UUID(3, 4)),
                     new ClusterRecord.RackSet(A, Optional.of("east")),
                     new ClusterRecord.AclsChanged(List.of(RULE.denied()), List.of(RULE)),
                     new ClusterRecord.UserChanged(
