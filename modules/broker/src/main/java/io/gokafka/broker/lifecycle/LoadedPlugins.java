@@ -7,6 +7,7 @@ import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Tls;
+import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.ClientTransportProvider;
@@ -22,6 +23,7 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The plugins that a configuration names, and the configuration checked against their keys.
@@ -30,6 +32,7 @@ import java.util.Optional;
  * @param consensus the consensus
  * @param transports the transports, in the order of the configuration
  * @param betweenBrokers the client's end of the first transport that has one
+ * @param sources finds a source by name, when a link first needs it
  * @param settings all settings, each known and allowed
  * @param keys the keys of all settings that there are
  */
@@ -38,6 +41,7 @@ record LoadedPlugins(
         ConsensusProvider consensus,
         List<TransportProvider> transports,
         ClientTransportProvider betweenBrokers,
+        Function<String, SourceProvider> sources,
         Settings settings,
         List<ConfigKey<?>> keys) {
 
@@ -62,7 +66,13 @@ record LoadedPlugins(
             transports.forEach(t -> checkSecurity("transport " + t.name(), t.supportsSecurity()));
         }
         return new LoadedPlugins(
-                storage, consensus, transports, betweenBrokers(choice.transports(), plugins), settings, keys);
+                storage,
+                consensus,
+                transports,
+                betweenBrokers(choice.transports(), plugins),
+                plugins::source,
+                settings,
+                keys);
     }
 
     private static void checkSecurity(String plugin, boolean isSupported) {

@@ -10,6 +10,9 @@ import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.api.security.Security;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceProvider;
+import io.gokafka.api.source.SourceSettings;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageInspection;
@@ -100,6 +103,18 @@ final class InContext {
         @Override
         public boolean supportsSecurity() {
             return plugin.supportsSecurity();
+        }
+    }
+
+    record OfSource(SourceProvider plugin) implements SourceProvider {
+        @Override
+        public String name() {
+            return plugin.name();
+        }
+
+        @Override
+        public Source open(List<HostPort> addresses, SourceSettings settings) {
+            return withContextLoader(plugin, () -> plugin.open(addresses, settings));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gokafka.broker.plugin;
 
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.TransportProvider;
@@ -11,7 +12,9 @@ public enum PluginKind {
     CONSENSUS("consensus", "consensus", ConsensusProvider.class),
     TRANSPORT("transport", "transport", TransportProvider.class),
     /** The client's end of a transport; it lives in the same folder as the server's end. */
-    CLIENT_TRANSPORT("client transport", "transport", ClientTransportProvider.class);
+    CLIENT_TRANSPORT("client transport", "transport", ClientTransportProvider.class),
+    /** Reads another cluster for a link; it lives in the folder of the transport whose protocol it speaks. */
+    SOURCE("source", "transport", SourceProvider.class);
 
     private final String title;
     private final String folderPrefix;
@@ -39,6 +42,7 @@ public enum PluginKind {
             case CONSENSUS -> ((ConsensusProvider) provider).name();
             case TRANSPORT -> ((TransportProvider) provider).name();
             case CLIENT_TRANSPORT -> ((ClientTransportProvider) provider).name();
+            case SOURCE -> ((SourceProvider) provider).name();
         };
     }
 

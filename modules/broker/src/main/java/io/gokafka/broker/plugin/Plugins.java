@@ -2,6 +2,7 @@ package io.gokafka.broker.plugin;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.TransportProvider;
@@ -112,6 +113,12 @@ public final class Plugins {
     public ClientTransportProvider clientTransport(String name) {
         return clients.apply(new InContext.OfClientTransport((ClientTransportProvider)
                 find(PluginKind.CLIENT_TRANSPORT, name).provider()));
+    }
+
+    /** The source of this name, for a link. Not logged, as each check of a source looks it up. */
+    public SourceProvider source(String name) {
+        return new InContext.OfSource(
+                (SourceProvider) find(PluginKind.SOURCE, name).provider());
     }
 
     /** All plugins, by kind and name, and after them the folders that are broken. Opens every folder. */

@@ -1,0 +1,53 @@
+package io.gokafka.api.source;
+
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import java.util.List;
+import java.util.Map;
+
+/** The ACLs, quotas and users of a {@link Source}. */
+public interface SourceAccess {
+    /** All ACLs; none when the source has no authorizer. */
+    Acls acls();
+
+    /** All quotas. */
+    Quotas quotas();
+
+    /** The names of the users that have a SCRAM password, sorted. No source tells the passwords. */
+    List<String> users();
+
+    /**
+     * The ACLs.
+     *
+     * @param acls those that gokafka can express
+     * @param foreign those of kinds that gokafka lacks
+     */
+    record Acls(List<Acl> acls, List<ForeignAcl> foreign) {
+        public Acls {
+            acls = List.copyOf(acls);
+            foreign = List.copyOf(foreign);
+        }
+    }
+
+    /**
+     * An ACL of a kind that gokafka lacks.
+     *
+     * @param description for people
+     * @param denies whether leaving the ACL out can allow here what the source denies
+     */
+    record ForeignAcl(String description, boolean denies) {}
+
+    /**
+     * The quotas.
+     *
+     * @param quotas those that gokafka can express
+     * @param foreign descriptions of the others, for people
+     */
+    record Quotas(Map<QuotaEntity, Map<QuotaType, Double>> quotas, List<String> foreign) {
+        public Quotas {
+            quotas = Map.copyOf(quotas);
+            foreign = List.copyOf(foreign);
+        }
+    }
+}
