@@ -12,6 +12,8 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -66,20 +68,29 @@ record KafkaProperties(Path file, Properties values) {
     }
 
     private ClientSecurity tls() {
-        String trustPassword = get("ssl.truststore.password").orElse("");
-        String keyPassword =
+        return ClientSecurity.of(TlsContexts.of(identity(), TlsContexts.trust(authorities())));
+    }
+
+    /** The trusted certificates; none when the file names no trust store. */
+    List<X509Certificate> authorities() {
+        String password = get("ssl.truststore.password").orElse("");
+        return inline("ssl.truststore.certificates", "")
+                .or(() -> named("ssl.truststore.location", password))
+                .or(() -> trustedFile("ssl.ca.location"))
+                .map(KeyFile::certificates)
+                .orElse(List.of());
+    }
+
+    /** The client's own key and certificates. */
+    Optional<KeyStore.PrivateKeyEntry> identity() {
+        String password =
                 get("ssl.keystore.password").or(() -> get("ssl.key.password")).orElse("");
-        Optional<KeyFile> trusted = inline("ssl.truststore.certificates", "")
-                .or(() -> named("ssl.truststore.location", trustPassword))
-                .or(() -> trustedFile("ssl.ca.location"));
-        Optional<KeyFile> chain = inline("ssl.keystore.certificate.chain", "")
-                .or(() -> named("ssl.keystore.location", keyPassword))
-                .or(() -> named("ssl.certificate.location", ""));
-        return ClientSecurity.of(TlsContexts.of(
-                chain.map(own -> own.identity(inline("ssl.keystore.key", keyPassword)
-                        .or(() -> named("ssl.key.location", keyPassword))
-                        .orElse(own))),
-                TlsContexts.trust(trusted.map(KeyFile::certificates).orElse(List.of()))));
+        return inline("ssl.keystore.certificate.chain", "")
+                .or(() -> named("ssl.keystore.location", password))
+                .or(() -> named("ssl.certificate.location", ""))
+                .map(own -> own.identity(inline("ssl.keystore.key", password)
+                        .or(() -> named("ssl.key.location", password))
+                        .orElse(own)));
     }
 
     private ClientSecurity withLogin(ClientSecurity tls) {
@@ -97,7 +108,7 @@ record KafkaProperties(Path file, Properties values) {
         return tls.withToken(() -> token);
     }
 
-    private String login(String name) {
+    String login(String name) {
         return get("sasl." + name)
                 .filter(_ -> get("sasl.jaas.config").isEmpty())
                 .orElseGet(() -> option(name));
@@ -110,7 +121,7 @@ record KafkaProperties(Path file, Properties values) {
                 .flatMap(_ -> named(key, ""));
     }
 
-    private String option(String name) {
+    String option(String name) {
         Matcher options = Pattern.compile("(?<!\\w)(\\w++)\\s*+=\\s*(?:([\"'])((?:\\\\.|(?!\\2).)*+)\\2|([^\\s;]+))")
                 .matcher(get("sasl.jaas.config").orElse(""));
         return options.results()
@@ -142,7 +153,7 @@ record KafkaProperties(Path file, Properties values) {
         return get(key).map(value -> value.replaceFirst("^([\"'])(.*)\\1$", "$2"));
     }
 
-    private Optional<String> get(String key) {
+    Optional<String> get(String key) {
         return Optional.ofNullable(values.getProperty(key)).map(String::strip).filter(value -> !value.isEmpty());
     }
 

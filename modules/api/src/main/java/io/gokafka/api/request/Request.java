@@ -16,6 +16,7 @@ public sealed interface Request<R extends Response>
                 AlterTopicConfig,
                 AlterUser,
                 CheckAccess,
+                AskForSourceSettings,
                 ClassicHeartbeat,
                 CommitOffsets,
                 ContactBroker,
@@ -66,6 +67,7 @@ public sealed interface Request<R extends Response>
                 ReassignPartition,
                 RemoveBroker,
                 ReportLeaders,
+                ShareSourceSettings,
                 SyncGroup,
                 WriteMarkers {
     /** Which broker answers this request. */

@@ -12,6 +12,7 @@ public sealed interface Response
                 AlterTopicConfig.Result,
                 AlterUser.Result,
                 CheckAccess.Result,
+                AskForSourceSettings.Result,
                 ClassicHeartbeat.Result,
                 CommitOffsets.Result,
                 ContactBroker.Result,
@@ -62,5 +63,6 @@ public sealed interface Response
                 ReassignPartition.Result,
                 RemoveBroker.Result,
                 ReportLeaders.Result,
+                ShareSourceSettings.Result,
                 SyncGroup.Result,
                 WriteMarkers.Result {}

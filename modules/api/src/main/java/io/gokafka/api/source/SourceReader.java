@@ -20,8 +20,8 @@ public interface SourceReader extends AutoCloseable {
      * Returns as soon as some partitions have something to tell. A partition without an entry in the result has no news yet. An idle partition
      * gets an empty {@link Fetched.Batches} about once in {@code maxWait}, so the caller learns its bounds. Failures are entries, not exceptions.
      *
-     * <p>A request to a slow broker stays under way between calls, and delays no other broker's partitions. Its answer is given by a later call
-     * that asks for the same position. A partition that a call leaves out may wait for up to {@code maxWait} when it is wanted again.
+     * <p>A request to a slow broker stays under way between calls, and delays no other broker's partitions. The next call gives its answer if
+     * that call asks for the same position. A partition that a call leaves out may wait for up to {@code maxWait} when it is wanted again.
      *
      * @param positions the partitions that are wanted now
      * @param maxBytes bounds the batches under way and in the result; each broker of the source may exceed its share by one batch
@@ -38,7 +38,8 @@ public interface SourceReader extends AutoCloseable {
      *
      * @param topicId the id of the topic that was copied, or {@link SourceTopics#NO_ID} for no check
      * @param offset the next offset to read
-     * @param lastEpoch the source's leader epoch in the last batch that was copied, or {@link SourceLogs#NO_EPOCH} for no check
+     * @param lastEpoch the source's leader epoch in the last batch that was copied, or {@link SourceLogs#NO_EPOCH} for no check. When
+     *     the copy ends with a gap, the epoch of the batch after the gap: the earlier epoch may have ended inside the gap
      */
     record Position(UUID topicId, long offset, int lastEpoch) {}
 }

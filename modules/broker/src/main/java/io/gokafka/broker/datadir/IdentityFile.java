@@ -120,7 +120,7 @@ public final class IdentityFile {
     }
 
     /** Replaces a small file atomically; durable when it returns. */
-    static void replace(Path file, String text) {
+    public static void replace(Path file, String text) {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try {
             writeSynced(temporary, text);

@@ -18,7 +18,7 @@ import io.gokafka.broker.datadir.LostBrokers;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
-import io.gokafka.broker.extension.Installation;
+import io.gokafka.broker.extension.LocalResources;
 import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.hosting.CompactionSchedule;
 import io.gokafka.broker.hosting.HostedPartitions;
@@ -173,7 +173,7 @@ final class BrokerCore implements AutoCloseable {
                 limits);
         FeatureContext installed = new FeatureContext(kernel);
         lost.ifPresent(watch -> installed.provide(LostBrokersInService.class, watch));
-        installed.provide(Installation.class, new Installation(directory.path(), plugins.sources()));
+        installed.provide(LocalResources.class, new LocalResources(directory.path(), plugins.sources()));
         features.install(installed);
         LostBrokerRequests.refuse(kernel);
 

@@ -11,6 +11,7 @@ import io.gokafka.api.request.AlterReplicationFactor;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
+import io.gokafka.api.request.AskForSourceSettings;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CommitOffsets;
@@ -63,6 +64,7 @@ import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
+import io.gokafka.api.request.ShareSourceSettings;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.api.security.AclFilter;
@@ -169,6 +171,8 @@ public final class Changes {
                     SyncGroup _,
                     ClassicHeartbeat _,
                     GroupHeartbeat _,
+                    AskForSourceSettings _,
+                    ShareSourceSettings _,
                     ReportLeaders _ -> Stream.empty();
 
             // Questions. TopicRules writes a topic down that its first use creates.

@@ -10,4 +10,4 @@ import java.util.function.Function;
  * @param dataDirectory a feature may keep files in a folder of its own below it
  * @param sources finds a source plugin by name, or throws a {@code ConfigException} that lists the installed ones; for any thread
  */
-public record Installation(Path dataDirectory, Function<String, SourceProvider> sources) {}
+public record LocalResources(Path dataDirectory, Function<String, SourceProvider> sources) {}

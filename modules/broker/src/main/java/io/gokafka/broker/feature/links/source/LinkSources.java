@@ -1,0 +1,165 @@
+package io.gokafka.broker.feature.links.source;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.AskForSourceSettings;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareSourceSettings;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.source.SourceProvider;
+import io.gokafka.api.source.SourceSettings;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.extension.LocalResources;
+import io.gokafka.broker.metadata.LinkSource;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.thread.Worker;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Opens the sources of links on one broker.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+public final class LinkSources {
+    private static final System.Logger LOG = System.getLogger(LinkSources.class.getName());
+    private static final String ID = "id";
+    private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final int MAX_CHARACTERS = 512 << 10;
+
+    private final KernelServices kernel;
+    private final Function<String, SourceProvider> providers;
+    private final SettingsFiles files;
+    private final SettingsExchange exchange;
+    private final UnusedSettings unused = new UnusedSettings();
+    private final InstantSource clock;
+    private final Worker job = Worker.of("link-secrets", LOOK, this::reconcile);
+
+    private LinkSources(KernelServices kernel, LocalResources resources, InstantSource clock) {
+        this.kernel = kernel;
+        this.providers = resources.sources();
+        this.files = new SettingsFiles(resources.dataDirectory());
+        this.exchange = new SettingsExchange(kernel, files);
+        this.clock = clock;
+    }
+
+    /** Adds the rights of the requests by which brokers exchange settings. */
+    public static void addRules(FeatureRules rules) {
+        rules.add(
+                ShareSourceSettings.class, (request, who) -> who.mustBeBroker().ask(request));
+        rules.add(
+                AskForSourceSettings.class, (request, who) -> who.mustBeBroker().ask(request));
+    }
+
+    /** Adds the handlers of those requests, and the job that gets missing settings and deletes unused ones. */
+    public static LinkSources install(FeatureContext context) {
+        LocalResources resources = context.find(LocalResources.class).orElseThrow();
+        LinkSources sources = new LinkSources(context.kernel(), resources, InstantSource.system());
+        context.requests().addBlocking(ShareSourceSettings.class, sources.exchange::receive);
+        context.requests().addBlocking(AskForSourceSettings.class, sources.exchange::supply);
+        context.addJob(sources.job);
+        return sources;
+    }
+
+    /**
+     * Opens a source that no link has yet. The caller closes the source.
+     *
+     * @throws ConfigException when the plugin is missing, or refuses a setting
+     */
+    public Source open(List<HostPort> addresses, SourceSettings settings) {
+        if (addresses.isEmpty()) {
+            throw new ConfigException("the source has no address: name one of its brokers, as kafka1:9092");
+        }
+        long size = settings.values().entrySet().stream()
+                .mapToLong(
+                        each -> (long) each.getKey().length() + each.getValue().length())
+                .sum();
+        if (size > MAX_CHARACTERS) {
+            throw new ConfigException("the source's settings have " + size + " characters, and allowed are "
+                    + MAX_CHARACTERS + ": use a trust store with fewer certificates");
+        }
+        return providers.apply(settings.plugin()).open(addresses, settings);
+    }
+
+    /**
+     * Opens the source of a link. The caller closes the source.
+     *
+     * @throws SourceException.NoAnswer while this broker lacks the link's settings or its plugin
+     */
+    public Source open(LinkSource source) {
+        SourceSettings settings = idOf(source).map(this::stored).orElse(SourceSettings.NONE);
+        try {
+            return providers.apply(source.provider()).open(source.addresses(), settings);
+        } catch (ConfigException e) {
+            throw new SourceException.NoAnswer(
+                    "broker '" + kernel.self() + "' cannot read the source: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Stores settings durably on a majority of the brokers. Call it before proposing the link's record.
+     *
+     * @param settings checked by {@link #open(List, SourceSettings)}
+     * @return what the record says of the source; holds no secret
+     * @throws RequestException when no majority has stored the settings
+     */
+    public LinkSource store(List<HostPort> addresses, SourceSettings settings, String clusterId)
+            throws InterruptedException {
+        if (settings.values().keySet().stream().allMatch(SourceSettings.PLUGIN::equals)) {
+            return new LinkSource(settings.plugin(), addresses, Map.of(), clusterId);
+        }
+        UUID id = UUID.randomUUID();
+        exchange.spread(id, settings);
+        return new LinkSource(settings.plugin(), addresses, Map.of(ID, id.toString()), clusterId);
+    }
+
+    private SourceSettings stored(UUID id) {
+        try {
+            return files.read(id).orElseThrow(() -> {
+                job.wake();
+                return new SourceException.NoAnswer("broker '" + kernel.self()
+                        + "' lacks the source's settings, and asks the other brokers. If no broker has the settings,"
+                        + " give them again by 'gokafka links alter --source-config'");
+            });
+        } catch (IOException e) {
+            throw new SourceException.NoAnswer(
+                    "broker '" + kernel.self() + "' cannot read the source's settings: " + e);
+        }
+    }
+
+    private void reconcile() throws InterruptedException {
+        if (!kernel.metadata().isOfThisLife()) {
+            return;
+        }
+        Set<UUID> named = kernel.metadata().image().links().links().values().stream()
+                .flatMap(link -> idOf(link.source()).stream())
+                .collect(Collectors.toSet());
+        try {
+            for (UUID id : named) {
+                if (files.read(id).isEmpty()) {
+                    exchange.obtain(id);
+                }
+            }
+            for (UUID id : unused.find(files.ids(), named, clock.instant())) {
+                files.delete(id);
+            }
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "the folder {0} cannot be used: {1}", SettingsFiles.FOLDER, e.toString());
+        }
+    }
+
+    private static Optional<UUID> idOf(LinkSource source) {
+        return Optional.ofNullable(source.settings().get(ID)).map(UUID::fromString);
+    }
+}

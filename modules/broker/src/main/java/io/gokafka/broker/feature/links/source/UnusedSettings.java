@@ -1,0 +1,31 @@
+package io.gokafka.broker.feature.links.source;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/** Decides which stored settings to delete. Threading: for one thread. */
+final class UnusedSettings {
+    /** Settings are stored before the record that names them is proposed. */
+    static final Duration GRACE = Duration.ofMinutes(10);
+
+    private final Map<UUID, Instant> deleteAt = new HashMap<>();
+
+    /** The stored settings that a link has named and names no longer, and those that no link has named for {@link #GRACE}. */
+    Set<UUID> find(Set<UUID> stored, Set<UUID> named, Instant now) {
+        deleteAt.keySet().retainAll(stored);
+        Set<UUID> unused = new HashSet<>();
+        for (UUID id : stored) {
+            if (named.contains(id)) {
+                deleteAt.put(id, Instant.MIN);
+            } else if (!now.isBefore(deleteAt.computeIfAbsent(id, _ -> now.plus(GRACE)))) {
+                unused.add(id);
+            }
+        }
+        return unused;
+    }
+}

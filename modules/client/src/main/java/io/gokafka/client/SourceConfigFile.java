@@ -1,0 +1,95 @@
+package io.gokafka.client;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.source.SourceSettings;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateEncodingException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Reads how a link connects to its source from the properties of a Kafka client.
+ *
+ * {@snippet :
+ * var settings = SourceConfigFile.read(java.nio.file.Path.of("kafka.properties"));
+ * }
+ */
+public final class SourceConfigFile {
+    private static final String HOST_CHECK = "ssl.endpoint.identification.algorithm";
+
+    private SourceConfigFile() {}
+
+    /**
+     * Reads the settings for TLS and SASL, {@code client.id} and {@code request.timeout.ms}, and ignores all others. Trust stores and key stores
+     * are read on this machine and become PEM text, because a broker reads no file that a request names.
+     *
+     * @throws ConfigException when the file, or a file that it names, cannot be used; the message quotes no secret
+     */
+    public static SourceSettings read(Path file) {
+        KafkaProperties properties = KafkaProperties.read(file);
+        Map<String, String> values = new HashMap<>();
+        for (String key : List.of(SourceSettings.PLUGIN, "security.protocol", "client.id", "request.timeout.ms")) {
+            properties.get(key).ifPresent(value -> values.put(key, value));
+        }
+        String protocol = values.getOrDefault("security.protocol", "").toUpperCase(Locale.ROOT);
+        if (protocol.startsWith("SASL_")) {
+            addLogin(properties, values);
+        }
+        if (protocol.endsWith("SSL")) {
+            addTls(properties, values);
+        }
+        return new SourceSettings(values);
+    }
+
+    private static void addLogin(KafkaProperties properties, Map<String, String> values) {
+        String mechanism = properties
+                .get("sasl.mechanism")
+                .or(() -> properties.get("sasl.mechanisms"))
+                .orElse("GSSAPI"); // the default of Kafka's clients
+        values.put("sasl.mechanism", mechanism);
+        if (mechanism.equals("PLAIN") || mechanism.startsWith("SCRAM-")) { // the broker names the allowed mechanisms
+            for (String part : List.of("username", "password")) {
+                values.put("sasl." + part, properties.get("sasl." + part).orElseGet(() -> properties.option(part)));
+            }
+        }
+    }
+
+    private static void addTls(KafkaProperties properties, Map<String, String> values) {
+        List<? extends Certificate> authorities = properties.authorities();
+        if (!authorities.isEmpty()) {
+            values.put("ssl.truststore.certificates", pem(authorities));
+        }
+        properties.identity().ifPresent(own -> addIdentity(own, values));
+        String hostCheck = properties.values().getProperty(HOST_CHECK); // an empty value turns the check off
+        if (hostCheck != null) {
+            values.put(HOST_CHECK, hostCheck.strip());
+        }
+    }
+
+    private static void addIdentity(KeyStore.PrivateKeyEntry own, Map<String, String> values) {
+        values.put("ssl.keystore.certificate.chain", pem(List.of(own.getCertificateChain())));
+        values.put("ssl.keystore.key", pem("PRIVATE KEY", own.getPrivateKey().getEncoded()));
+    }
+
+    private static String pem(List<? extends Certificate> certificates) {
+        StringBuilder text = new StringBuilder();
+        for (Certificate certificate : certificates) {
+            try {
+                text.append(pem("CERTIFICATE", certificate.getEncoded()));
+            } catch (CertificateEncodingException e) {
+                throw new ConfigException("a certificate cannot be written as PEM: " + e.getMessage());
+            }
+        }
+        return text.toString();
+    }
+
+    private static String pem(String label, byte[] der) {
+        return "-----BEGIN " + label + "-----\n"
+                + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der) + "\n-----END " + label + "-----\n";
+    }
+}
