@@ -55,6 +55,25 @@ public interface ReplicaGroup extends AutoCloseable {
         return propose(batch, term);
     }
 
+    /**
+     * As {@link #propose(RecordBatch, long)}, but the entry is appended only if the log ends at {@code baseOffset} at that moment. The
+     * entries proposed before it count. So when one of several proposals fails, the later ones do not get shifted offsets. Links need this
+     * method; a plugin that overrides it also overrides {@link #canProposeAt}.
+     *
+     * @param baseOffset the offset that the batch must get, 0 or more. A batch that takes no offsets is checked too
+     * @return futures that fail with {@link ConsensusException.Refused} when the log ends at another offset. Nothing is appended then.
+     *     By default every proposal is refused
+     */
+    default Proposal proposeAt(RecordBatch batch, long expectedTerm, long baseOffset) {
+        return Proposal.failed(new ConsensusException.Refused(
+                "this consensus plugin does not implement ReplicaGroup.proposeAt", null));
+    }
+
+    /** Whether the plugin implements {@link #proposeAt}. The answer is the same for all groups, at all times. */
+    default boolean canProposeAt() {
+        return false;
+    }
+
     /** Proposes an entry that is good in any term. */
     default Proposal propose(RecordBatch batch) {
         return propose(batch, ANY_TERM);

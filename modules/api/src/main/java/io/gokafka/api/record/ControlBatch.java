@@ -28,7 +28,11 @@ public record ControlBatch(Type type, byte[] value) {
         /** The log starts at an offset from now on: see {@link LogStart}. The code is far from Kafka's. */
         LOG_START(100, false),
         /** The log is to be compacted: see {@link CompactionMark}. */
-        COMPACTION(101, false);
+        COMPACTION(101, false),
+        /** The log is a copy of another cluster's partition. The value has the source's leader epoch, and how far the copy is. */
+        SOURCE_EPOCH(102, false),
+        /** The log is no copy any more: the copied producers are forgotten, and clients may write. */
+        PROMOTED(103, false);
 
         private final short code;
         private final boolean takesOffset;

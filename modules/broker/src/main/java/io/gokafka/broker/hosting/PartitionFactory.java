@@ -46,14 +46,18 @@ public final class PartitionFactory {
     /**
      * Opens the store of a partition of any kind. The internal topic of a missing feature is refused: as an ordinary partition it would lose the
      * feature's state to retention.
+     *
+     * @param isCopy whether the topic is a read-only copy that a link keeps
      */
-    HostedPartition create(ClusterImage.Topic topic, int number) {
+    HostedPartition create(ClusterImage.Topic topic, int number, boolean isCopy) {
         TopicConfig config = configOf(topic);
         TopicPartition name = new TopicPartition(topic.name(), number);
         LogId id = ClusterImage.logId(topic, number);
         HostedPartition partition = TopicNames.isInternal(topic.name())
                 ? internalTopics.require(topic.name()).opener().open(name, id, storage, config.log())
-                : Partition.create(name, id, storage, config, services);
+                : isCopy
+                        ? Partition.createCopy(name, id, storage, config, services)
+                        : Partition.create(name, id, storage, config, services);
         partition.replica().addRoleListener(role -> report(topic, number, role));
         return partition;
     }

@@ -55,11 +55,13 @@ final class PartitionOpening {
      * @return is counted down when the replica knows a leader, or was not opened
      */
     CountDownLatch open(ClusterImage.Topic topic, PartitionKey key, BooleanSupplier mayBeNew) {
-        if (metadata.image().topic(key.topic()).isEmpty()) {
+        ClusterImage image = metadata.image();
+        if (image.topic(key.topic()).isEmpty()) {
             return new CountDownLatch(0);
         }
         CountDownLatch led = new CountDownLatch(1);
-        HostedPartition partition = factory.create(topic, key.partition());
+        HostedPartition partition =
+                factory.create(topic, key.partition(), image.links().isReadOnly(key.topic()));
         Replica replica = partition.replica();
         boolean begun = false;
         try {

@@ -17,6 +17,12 @@ final class CommittedPositions {
     private final CommittedMark<CompactionMark> compaction =
             new CommittedMark<>(CompactionHistory.NONE.mark(), CompactionMark::after);
     private final StableOffset stable = new StableOffset();
+    private final CopyPositions copy = new CopyPositions();
+
+    /** Whether the log is a copy, and whether its promotion is committed. */
+    CopyPositions copy() {
+        return copy;
+    }
 
     /** The log start offset, by the committed entries. */
     long logStart() {
@@ -70,6 +76,7 @@ final class CommittedPositions {
         logStart.committed(index);
         transactions.startsAt(logStart.get());
         compaction.committed(index);
+        copy.committed(index);
         if (stable.committed(index)) {
             updateStableOffset(transactions);
         }
@@ -80,11 +87,16 @@ final class CommittedPositions {
         logStart.forgetPending();
         compaction.forgetPending();
         stable.forgetPending();
+        copy.forgetUncommitted();
     }
 
     /** Takes the log start offset and the compaction mark of a snapshot, which holds committed entries only. */
     void restored(PartitionState snapshot) {
         logStart.restored(snapshot.logStart());
         compaction.restored(snapshot.compaction().mark());
+        CopyHistory history = snapshot.copy();
+        if (history != null) {
+            copy.restored(history);
+        }
     }
 }

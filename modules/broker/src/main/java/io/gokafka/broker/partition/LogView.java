@@ -20,7 +20,7 @@ interface LogView {
     /** A count that grows with what is committed, by its bytes or more; cheap. */
     long committedBytes();
 
-    /** The offset up to which the log may have been compacted. */
+    /** The offset up to which the log may have offsets without records: by compaction, or because the source of a copy had none. */
     long compactedTo();
 
     /** The last stable offset, given a high watermark that was read before this call. */

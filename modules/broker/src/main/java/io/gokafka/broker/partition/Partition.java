@@ -34,6 +34,7 @@ public final class Partition implements HostedPartition {
     private final RecordDeletion deletion;
     private final LogTrim trim;
     private final Compaction compaction;
+    private final CopyWriter copy;
     private volatile TopicConfig config;
 
     private Partition(
@@ -48,7 +49,8 @@ public final class Partition implements HostedPartition {
         this.services = services;
         this.config = config;
         this.trim = observed.trim;
-        this.writer = new PartitionWriter(name, replica, tracker, services, () -> this.config);
+        this.copy = new CopyWriter(name, replica, tracker, services);
+        this.writer = new PartitionWriter(name, replica, tracker, services, () -> this.config, copy);
         this.reader = new PartitionReader(replica, tracker, services.clock());
         this.deletion = new RecordDeletion(replica, tracker, services);
         this.compaction = new Compaction(replica, tracker, services, canCompact);
@@ -73,6 +75,14 @@ public final class Partition implements HostedPartition {
             store.close();
             throw e;
         }
+    }
+
+    /** Opens the store of a partition that the metadata calls a copy. The partition is read-only until its log has a committed promotion. */
+    public static Partition createCopy(
+            TopicPartition name, LogId id, Storage storage, TopicConfig config, PartitionServices services) {
+        Partition partition = create(name, id, storage, config, services);
+        partition.tracker.copy().declareCopy();
+        return partition;
     }
 
     /** The log, its observer and what the observer does to the log need each other: this ties them. */
@@ -106,6 +116,16 @@ public final class Partition implements HostedPartition {
         return writer;
     }
 
+    /** For the link that copies into this partition. */
+    public CopyWriter copy() {
+        return copy;
+    }
+
+    /** The settings of the partition's topic. */
+    public TopicConfig config() {
+        return config;
+    }
+
     @Override
     public PartitionReader reader() {
         return reader;
@@ -119,7 +139,7 @@ public final class Partition implements HostedPartition {
 
     @Override
     public CompletableFuture<Void> endTransaction(TransactionMarker marker) {
-        return writer.endTransaction(marker);
+        return copy.isReadOnly() ? copy.skipMarker(marker) : writer.endTransaction(marker);
     }
 
     /** The producers that have an open transaction here; cheap when there are none. */
@@ -140,6 +160,10 @@ public final class Partition implements HostedPartition {
      * @throws RequestException {@code UNSUPPORTED} when the topic is only compacted: who reads it relies on the latest record of each key
      */
     public CompletableFuture<DeleteRecords.Result> deleteRecords(long offset, Duration timeout) {
+        if (copy.isReadOnly()) {
+            return Deadlines.indeterminateAfter(
+                    copy.refuse("records cannot be deleted"), timeout, services.background());
+        }
         if (!config.cleanup().deletes()) {
             throw new RequestException(
                     ErrorCode.UNSUPPORTED,
@@ -156,7 +180,7 @@ public final class Partition implements HostedPartition {
     public void maintain() {
         tracker.forgetSilent(services.clock().millis(), producerExpiration());
         TopicConfig topic = config;
-        if (topic.cleanup().deletes()) {
+        if (topic.cleanup().deletes() && !copy.isReadOnly()) { // a copy starts where its source starts
             deletion.enforce(topic.retention());
         }
         compaction.decide(topic);

@@ -1,6 +1,7 @@
 package io.gokafka.broker.partition;
 
 import io.gokafka.api.record.CompactionMark;
+import io.gokafka.api.record.ControlBatch;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.LogStart;
 import io.gokafka.api.record.RecordBatch;
@@ -13,6 +14,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the entries of a partition's log amount to: its producers and transactions, where it starts, and what is to be compacted. Its image is the
@@ -28,11 +30,15 @@ final class PartitionState {
     /** Has transactions. It is written only when there are any: brokers of earlier versions do not read it. */
     private static final byte VERSION = 4;
 
+    /** Has the history of a copy, and then an image of version 3 or 4. It is written only for logs that a link has written to. */
+    private static final byte COPY_VERSION = 5;
+
     private final InstantSource clock;
     private final TransactionTable transactions = new TransactionTable();
     private final ProducerTable producers = new ProducerTable(transactions);
     private long logStart;
     private CompactionHistory compaction = CompactionHistory.NONE;
+    private @Nullable CopyHistory copy;
 
     PartitionState(InstantSource clock) {
         this.clock = clock;
@@ -56,6 +62,11 @@ final class PartitionState {
         return compaction;
     }
 
+    /** What the log says of its copying; null when no link has written to the log. */
+    @Nullable CopyHistory copy() {
+        return copy;
+    }
+
     /** Applies one more batch of the log. */
     void apply(RecordBatch batch) {
         if (batch.isTransactional()) {
@@ -65,6 +76,27 @@ final class PartitionState {
         // Readers may read what is before it until that is committed: the aborted transactions stay.
         LogStart.of(batch).ifPresent(start -> logStart = Math.max(logStart, start.offset()));
         CompactionMark.of(batch).ifPresent(this::compact);
+        if (!batch.takesOffsets()) {
+            applyCopyControl(batch);
+        } else if (copy != null) {
+            copy = copy.after(batch);
+        }
+    }
+
+    private void applyCopyControl(RecordBatch batch) {
+        ControlBatch control = ControlBatch.of(batch);
+        if (control.type() == ControlBatch.Type.SOURCE_EPOCH) {
+            CopyNote note = CopyNote.of(control.value());
+            if (note.dropsTransactions()) {
+                transactions.dropOpen();
+            }
+            CopyHistory before = copy == null ? CopyHistory.beginningWith(note) : copy;
+            copy = before.after(note, batch.baseOffset(), transactions.openCount());
+        } else if (control.type() == ControlBatch.Type.PROMOTED && copy != null) {
+            // Both clusters count producer ids from 0: a new producer's batch must not pass for a repetition.
+            producers.clear();
+            copy = copy.promoted();
+        }
     }
 
     private void compact(CompactionMark mark) {
@@ -78,6 +110,10 @@ final class PartitionState {
         ByteArrayOutputStream bytes =
                 new ByteArrayOutputStream(2048 + 160 * producers.size() + 32 * transactions.abortedCount());
         try (DataOutputStream out = new DataOutputStream(bytes)) {
+            if (copy != null) {
+                out.writeByte(COPY_VERSION);
+                copy.write(out);
+            }
             out.writeByte(transactional ? VERSION : THIRD_VERSION);
             out.writeLong(logStart);
             compaction.write(out);
@@ -97,11 +133,16 @@ final class PartitionState {
         transactions.clear();
         logStart = 0;
         compaction = CompactionHistory.NONE;
+        copy = null;
         if (image.length == 0) {
             return;
         }
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(image))) {
             byte version = in.readByte();
+            if (version == COPY_VERSION) {
+                copy = CopyHistory.read(in);
+                version = in.readByte();
+            }
             switch (version) {
                 case FIRST_VERSION -> producers.readFirstVersion(in, clock.millis());
                 case SECOND_VERSION -> {

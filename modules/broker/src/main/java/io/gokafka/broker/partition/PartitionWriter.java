@@ -51,13 +51,16 @@ public final class PartitionWriter {
     private final CheckedProposals proposals;
     private final TransactionGate transactions = new TransactionGate();
     private final MarkerWriter markers;
+    private final CopyWriter copy;
 
     PartitionWriter(
             TopicPartition name,
             Replica replica,
             StateTracker tracker,
             PartitionServices services,
-            Supplier<TopicConfig> config) {
+            Supplier<TopicConfig> config,
+            CopyWriter copy) {
+        this.copy = copy;
         this.name = name;
         this.gaps = new SequenceGaps(replica, tracker, services);
         this.proposals = new CheckedProposals(replica);
@@ -78,6 +81,9 @@ public final class PartitionWriter {
     /** Appends a batch; the same with the transaction that it belongs to, if it is transactional. */
     public CompletableFuture<Produce.Result> produce(
             RecordBatch batch, Acks acks, Duration timeout, Optional<TransactionRef> transaction) {
+        if (copy.isReadOnly()) {
+            return copy.refuse("records cannot be produced");
+        }
         long now = services.clock().millis();
         if (batch.producerId() == RecordBatch.NO_PRODUCER_ID) {
             return append(batch, acks, timeout, transaction, now);

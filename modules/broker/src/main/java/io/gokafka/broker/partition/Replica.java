@@ -216,6 +216,17 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         return proposeTo(open -> open.proposeIfLedSince(batch, term));
     }
 
+    /** Proposes an entry that must get an offset; see {@link ReplicaGroup#proposeAt}. */
+    Proposal proposeAt(RecordBatch batch, long term, long baseOffset) {
+        return proposeTo(open -> open.proposeAt(batch, term, baseOffset));
+    }
+
+    /** Whether the consensus plugin is known to lack {@link ReplicaGroup#proposeAt}; false before {@link #open}. */
+    public boolean lacksProposeAt() {
+        ReplicaGroup open = group;
+        return open != null && !open.canProposeAt();
+    }
+
     private Proposal proposeTo(Function<ReplicaGroup, Proposal> proposing) {
         ReplicaGroup open = group;
         Throwable why = fault.get();

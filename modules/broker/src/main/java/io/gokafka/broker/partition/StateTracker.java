@@ -168,7 +168,17 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
 
     @Override
     public long compactedTo() {
-        return positions.compactionMark().upTo();
+        return Math.max(positions.compactionMark().upTo(), positions.copy().gapsBelow());
+    }
+
+    /** Whether the partition is a read-only copy; cheap. */
+    CopyPositions copy() {
+        return positions.copy();
+    }
+
+    /** What the log says of its copying, in step with everything appended; empty when no link has written to the log. */
+    synchronized Optional<CopyHistory> copyHistory() {
+        return Optional.ofNullable(current().copy());
     }
 
     /** What is to be compacted, in step with everything appended. */
@@ -303,6 +313,10 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         }
         if (!batch.takesOffsets() && positions.controlAppended(index, batch)) {
             schedule.want(); // records are removed only once a snapshot knows of the batch
+        }
+        CopyHistory copy = state.copy();
+        if (copy != null) {
+            positions.copy().appended(index, copy);
         }
         seenIndex = index;
         schedule.applied(batch.sizeInBytes());

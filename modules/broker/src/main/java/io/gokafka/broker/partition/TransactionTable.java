@@ -220,6 +220,15 @@ final class TransactionTable {
         open.putAll(all);
     }
 
+    /** Forgets the open transactions, whose records were deleted and whose markers will never come. */
+    synchronized void dropOpen() {
+        open.clear();
+    }
+
+    synchronized int openCount() {
+        return open.size();
+    }
+
     synchronized int abortedCount() {
         return aborted.size();
     }

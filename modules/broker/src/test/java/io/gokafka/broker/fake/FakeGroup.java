@@ -250,6 +250,18 @@ public final class FakeGroup implements ReplicaGroup {
         return propose(batch, () -> ledSince <= since && since <= role.term());
     }
 
+    @Override
+    public synchronized Proposal proposeAt(RecordBatch batch, long expectedTerm, long baseOffset) {
+        return baseOffset == log().bounds().endOffset()
+                ? propose(batch, expectedTerm)
+                : Proposal.failed(new ConsensusException.Refused("the log ends at another offset", null));
+    }
+
+    @Override
+    public boolean canProposeAt() {
+        return true;
+    }
+
     private Proposal propose(RecordBatch batch, BooleanSupplier fitsTerm) {
         beforePropose.run();
         synchronized (this) {

@@ -156,8 +156,8 @@ final class LeaderState {
     }
 
     private void appendQueued() {
-        List<Proposals.Pending> taken =
-                proposals.takeQueued(term, () -> new ConsensusException.NotLeader(Optional.of(context.self())));
+        List<Proposals.Pending> taken = proposals.takeQueued(
+                term, logState.endOffset(), () -> new ConsensusException.NotLeader(Optional.of(context.self())));
         if (!taken.isEmpty()) {
             long first = logState.lastIndex() + 1;
             try {

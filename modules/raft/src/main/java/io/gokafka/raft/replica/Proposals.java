@@ -15,6 +15,9 @@ import java.util.function.Supplier;
  * that this replica leads one after the other. For the group's thread.
  */
 final class Proposals {
+    /** A proposal that may get any base offset. */
+    static final long ANY_OFFSET = -1;
+
     private static final long NOT_LEADING = Long.MAX_VALUE;
 
     /** A proposal and what it has become. */
@@ -23,12 +26,17 @@ final class Proposals {
         private final Proposal proposal;
         private final long expectedTerm;
         private final boolean fitsLaterTerms;
+        private final long expectedOffset;
         private long index;
         private long term;
         private long baseOffset;
 
-        /** @param fitsLaterTerms whether the terms that this replica leads right after the expected one will do too */
-        Pending(RecordBatch batch, Proposal proposal, long expectedTerm, boolean fitsLaterTerms) {
+        /**
+         * @param fitsLaterTerms whether the terms that this replica leads right after the expected one will do too
+         * @param expectedOffset the base offset that the batch must get, or {@link #ANY_OFFSET}
+         */
+        Pending(RecordBatch batch, Proposal proposal, long expectedTerm, boolean fitsLaterTerms, long expectedOffset) {
+            this.expectedOffset = expectedOffset;
             this.batch = batch;
             this.proposal = proposal;
             this.expectedTerm = expectedTerm;
@@ -77,14 +85,19 @@ final class Proposals {
         return !queued.isEmpty();
     }
 
-    /** Takes what is queued, to be appended at once in a term; what was meant for another one fails. */
-    List<Pending> takeQueued(long term, Supplier<ConsensusException> ofOtherTerms) {
+    /** Takes what is queued, to be appended at once in a term, from an offset on. A proposal for another term or another offset fails. */
+    List<Pending> takeQueued(long term, long endOffset, Supplier<ConsensusException> ofOtherTerms) {
         List<Pending> fitting = new ArrayList<>(queued.size());
+        long offset = endOffset;
         for (Pending pending : takeAllQueued()) {
-            if (pending.fits(term) || pending.fitsLater(ledSince, term)) {
-                fitting.add(pending);
-            } else {
+            if (!pending.fits(term) && !pending.fitsLater(ledSince, term)) {
                 pending.fail(ofOtherTerms.get());
+            } else if (pending.expectedOffset != ANY_OFFSET && pending.expectedOffset != offset) {
+                pending.fail(new ConsensusException.Refused(
+                        "the batch is for offset " + pending.expectedOffset + ", but the log ends at " + offset, null));
+            } else {
+                fitting.add(pending);
+                offset += pending.batch.lastOffsetDelta() + 1L;
             }
         }
         return fitting;

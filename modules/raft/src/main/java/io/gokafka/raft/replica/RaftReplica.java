@@ -141,15 +141,27 @@ public final class RaftReplica implements ReplicaGroup {
 
     @Override
     public Proposal propose(RecordBatch batch, long expectedTerm) {
-        return propose(batch, expectedTerm, false);
+        return propose(batch, expectedTerm, false, Proposals.ANY_OFFSET);
     }
 
     @Override
     public Proposal proposeIfLedSince(RecordBatch batch, long term) {
-        return propose(batch, term, true);
+        return propose(batch, term, true, Proposals.ANY_OFFSET);
     }
 
-    private Proposal propose(RecordBatch batch, long expectedTerm, boolean fitsLaterTerms) {
+    @Override
+    public Proposal proposeAt(RecordBatch batch, long expectedTerm, long baseOffset) {
+        return baseOffset < 0
+                ? Proposal.failed(new ConsensusException.Refused("no batch can have offset " + baseOffset, null))
+                : propose(batch, expectedTerm, false, baseOffset);
+    }
+
+    @Override
+    public boolean canProposeAt() {
+        return true;
+    }
+
+    private Proposal propose(RecordBatch batch, long expectedTerm, boolean fitsLaterTerms, long expectedOffset) {
         ConsensusException refusal = refusal();
         if (refusal != null) {
             return Proposal.failed(refusal);
@@ -165,7 +177,8 @@ public final class RaftReplica implements ReplicaGroup {
         }
         Proposal proposal = new Proposal(new CompletableFuture<>(), new CompletableFuture<>());
         var _ = proposal.committed().whenComplete((entry, failure) -> budget.giveBack(size));
-        Proposals.Pending pending = new Proposals.Pending(batch, proposal, expectedTerm, fitsLaterTerms);
+        Proposals.Pending pending =
+                new Proposals.Pending(batch, proposal, expectedTerm, fitsLaterTerms, expectedOffset);
         mailbox.post(() -> context.proposals().queue(pending), () -> pending.fail(whyOver()));
         return proposal;
     }

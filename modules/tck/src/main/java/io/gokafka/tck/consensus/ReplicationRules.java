@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.Proposal;
+import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.consensus.Role;
+import io.gokafka.api.record.Hole;
 import io.gokafka.api.record.LogStart;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.tck.storage.Batches;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What is proposed on the leader is the same on all replicas. */
@@ -52,6 +55,46 @@ public interface ReplicationRules extends HasCluster {
             assertEquals(leader.bytes(), replica.bytes(), "on " + replica.broker());
             assertEquals(List.of(), replica.listener().violations());
             assertEquals(leader.status().highWatermark(), replica.listener().highWatermark());
+        }
+    }
+
+    /** A batch gets the offset that it is proposed for, or is not appended. A plugin without that ability says so, and refuses. */
+    @Test
+    default void aProposalForAnotherOffsetIsRefused() {
+        List<TestReplica> replicas = world().startThree();
+        TestReplica leader = TestCluster.leader(replicas);
+        ReplicaGroup group = leader.group();
+        long term = leader.status().role().term();
+        Proposal first = group.proposeAt(RecordBatch.at(Batches.of(0, "a", "b")), term, 0);
+        if (!group.canProposeAt()) {
+            assertInstanceOf(ConsensusException.Refused.class, Await.failure(first.committed()));
+            assertEquals(0, leader.commit("c").baseOffset());
+            return;
+        }
+        long far = 2L + Hole.MAX;
+        List<Proposal> refused = new ArrayList<>();
+        refused.add(group.proposeAt(RecordBatch.at(Batches.of(0, "behind a missing batch")), term, 3));
+        refused.add(group.proposeAt(RecordBatch.at(Batches.of(0, "repeated")), term, 0));
+        refused.add(group.proposeAt(RecordBatch.at(Batches.of(0, "nowhere")), term, -1));
+        refused.add(group.proposeAt(new LogStart(1).toBatch(Batches.TIME), term, 3));
+        Proposal otherTerm = group.proposeAt(RecordBatch.at(Batches.of(0, "of another term")), term + 1, 2);
+        Proposal start = group.proposeAt(new LogStart(0).toBatch(Batches.TIME), term, 2);
+        Proposal hole = group.proposeAt(Hole.of(1, 2, Hole.MAX, 0), term, 2);
+        Proposal last = group.proposeAt(RecordBatch.at(Batches.of(0, "c")), term, far);
+        assertEquals(
+                List.of(0L, 2L, 2L, far),
+                Stream.of(first, start, hole, last)
+                        .map(proposal -> Await.result(proposal.committed()).baseOffset())
+                        .toList());
+        for (Proposal proposal : refused) {
+            assertInstanceOf(ConsensusException.Refused.class, Await.failure(proposal.appended()));
+            assertInstanceOf(ConsensusException.Refused.class, Await.failure(proposal.committed()));
+        }
+        assertInstanceOf(ConsensusException.NotLeader.class, Await.failure(otherTerm.committed()));
+        TestCluster.awaitSame(replicas);
+        for (TestReplica replica : replicas) {
+            assertEquals(List.of("a", "b", "c"), replica.committedValues(), "on " + replica.broker());
+            assertEquals(far + 1, replica.bounds().endOffset(), "on " + replica.broker());
         }
     }
 

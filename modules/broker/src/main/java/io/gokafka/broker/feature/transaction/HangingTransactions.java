@@ -99,7 +99,10 @@ public final class HangingTransactions {
     private Map<Open, Producer> findOld() {
         Map<Open, Producer> open = new HashMap<>();
         hosted.all().forEach(hosting -> {
-            if (hosting instanceof Partition partition && partition.replica().isLeader()) {
+            // The coordinator of a copied transaction is at the source.
+            if (hosting instanceof Partition partition
+                    && partition.replica().isLeader()
+                    && !partition.copy().isReadOnly()) {
                 partition
                         .openTransactions()
                         .forEach(p -> open.put(new Open(partition.name(), p.id(), p.transactionStart()), p));

@@ -1,0 +1,196 @@
+package io.gokafka.broker.partition;
+
+import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.consensus.Proposal;
+import io.gokafka.api.record.ControlBatch;
+import io.gokafka.api.record.Hole;
+import io.gokafka.api.record.LogStart;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Appends to a copy on its leader, within one term. Every entry is proposed for the offset that it has at the source, so it gets that offset
+ * or is not written. After the first failure the session refuses everything: {@link CopyWriter#begin} then makes a session that starts at
+ * the log's end.
+ *
+ * <p>Failure: the methods throw {@link ConsensusException} or {@link RequestException}. Threading: for one thread at a time;
+ * {@link #isOpen} and {@link #close} are for any thread. The methods block while consensus has too much in flight.
+ */
+public final class CopySession implements AutoCloseable {
+    private static final Duration COMMIT_PATIENCE = Duration.ofSeconds(30);
+
+    private final Replica replica;
+    private final StateTracker tracker;
+    private final PartitionServices services;
+    private final long term;
+    private final Optional<CopyHistory> history;
+    private final long firstOffset;
+
+    /** The proposals that are neither committed nor failed, and one more while the session is open. At 0 it never rises again. */
+    private final AtomicInteger unsettled = new AtomicInteger(1);
+
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final CompletableFuture<Void> settled = new CompletableFuture<>();
+    private CompletableFuture<Proposal.Entry> last = CompletableFuture.completedFuture(null);
+    private long endOffset;
+    private boolean hasNote;
+
+    /** No proposal of an earlier session may be under way. */
+    CopySession(Replica replica, StateTracker tracker, PartitionServices services, long term) {
+        this.replica = replica;
+        this.tracker = tracker;
+        this.services = services;
+        this.term = term;
+        this.history = tracker.copyHistory();
+        this.firstOffset = replica.log().bounds().endOffset();
+        this.endOffset = firstOffset;
+        this.hasNote = history.isPresent();
+    }
+
+    /** What the log said of its copying when the session began; empty when no link had written to the log. */
+    public Optional<CopyHistory> history() {
+        return history;
+    }
+
+    /** The log's end when the session began. */
+    public long firstOffset() {
+        return firstOffset;
+    }
+
+    /** Whether the session can append: this replica still leads, and no proposal has failed. */
+    public boolean isOpen() {
+        return !isClosed.get() && replica.leadsIn(term);
+    }
+
+    /** Appends a batch at its own offset, which must be the log's end. Returns before the commit. */
+    public void append(CopiedBatch copied) {
+        RecordBatch batch = copied.batch();
+        requireRoom(batch);
+        propose(batch, batch.baseOffset());
+    }
+
+    /** Fills the offsets from the log's end up to an offset with holes. Returns before the commit. */
+    public void skipTo(long offset) {
+        while (endOffset < offset) {
+            propose(Hole.of(1, endOffset, Math.min(Hole.MAX, offset - endOffset), 0), endOffset);
+        }
+    }
+
+    /** Writes a note, and waits for its commit. */
+    public void note(CopyNote note) throws InterruptedException {
+        hasNote = true;
+        commitWithoutOffset(note.toBatch(services.clock().millis()));
+    }
+
+    /** Deletes the records below an offset, which is at most the log's end, and waits for the commit. */
+    public void startAt(long offset) throws InterruptedException {
+        if (offset > endOffset) {
+            throw new IllegalArgumentException("a log that ends at " + endOffset + " cannot start at " + offset);
+        }
+        commitWithoutOffset(new LogStart(offset).toBatch(services.clock().millis()));
+    }
+
+    /** Completes when all that was appended so far is committed; fails when an entry has failed, or after 30 seconds. */
+    public CompletableFuture<Void> committed() {
+        return Deadlines.indeterminateAfter(last.thenAccept(_ -> {}), COMMIT_PATIENCE, services.background());
+    }
+
+    /** Ends the copying for good: notes that, aborts the open transactions, and lets clients write. Repeats nothing that the log has. */
+    void promote() throws InterruptedException {
+        long now = services.clock().millis();
+        if (history.flatMap(CopyHistory::seal).isEmpty()) {
+            note(new CopyNote(CopyNote.Stage.SEALING, CopyNote.NO_EPOCH, now, false));
+        }
+        tracker.transactions().open().forEach((producer, open) -> {
+            // With the time of the transaction, a search by time finds the records before the marker.
+            long time = open.since() < 0 ? now : open.since();
+            propose(new TransactionMarker(producer, open.epoch(), false, 0, 0).toBatch(time), endOffset);
+        });
+        commitWithoutOffset(new ControlBatch(ControlBatch.Type.PROMOTED, new byte[0]).toBatch(now));
+    }
+
+    /** The offset of a later entry does not show that an entry without offsets has failed. So nothing follows before the commit. */
+    private void commitWithoutOffset(RecordBatch batch) throws InterruptedException {
+        propose(batch, endOffset);
+        try {
+            committed().get();
+        } catch (ExecutionException e) {
+            close();
+            throw e.getCause() instanceof RuntimeException why ? why : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void requireRoom(RecordBatch batch) {
+        if (!services.room().takes(batch.sizeInBytes())) {
+            throw end(
+                    ErrorCode.DISK_FULL,
+                    "the disk of the partition's leader is full; copying goes on when there is space");
+        }
+        if (!tracker.hasRoomFor(batch.producerId())) {
+            throw end(
+                    ErrorCode.OVERLOADED,
+                    "the copy takes no new producer: " + tracker.budget().whyNoProducer());
+        }
+        boolean aborts = batch.isControl() && ControlBatch.of(batch).type() == ControlBatch.Type.ABORT;
+        if (aborts && !tracker.budget().hasRoomForTransaction()) {
+            throw end(
+                    ErrorCode.OVERLOADED,
+                    "the copy takes no more aborted transactions: "
+                            + tracker.budget().whyNoTransaction());
+        }
+    }
+
+    private RequestException end(ErrorCode code, String why) {
+        close();
+        return new RequestException(code, why);
+    }
+
+    private void propose(RecordBatch batch, long baseOffset) {
+        if (!hasNote) {
+            throw new IllegalStateException("the log of a copy begins with a note");
+        }
+        if (isClosed.get() || unsettled.getAndUpdate(count -> count == 0 ? 0 : count + 1) == 0) {
+            throw new ConsensusException.Indeterminate(
+                    "an earlier entry of the copy has failed, or the copying has ended");
+        }
+        long next = baseOffset + batch.lastOffsetDelta() + 1; // before consensus owns the bytes
+        last = replica.proposeAt(batch, term, baseOffset).committed();
+        endOffset = next;
+        var _ = last.whenComplete((_, fault) -> {
+            if (fault != null) {
+                close();
+            }
+            settleOne();
+        });
+    }
+
+    private void settleOne() {
+        if (unsettled.decrementAndGet() == 0) {
+            settled.complete(null);
+        }
+    }
+
+    /** Completes when the session is closed, and none of its proposals is under way. */
+    CompletableFuture<Void> settled() {
+        return settled;
+    }
+
+    /** Appends no more. What was proposed may still be committed. */
+    @Override
+    public void close() {
+        if (isClosed.compareAndSet(false, true)) {
+            settleOne();
+        }
+    }
+}
