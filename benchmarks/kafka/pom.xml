@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <!-- Names the broker of Apache Kafka that gokafka is compared with, for the scripts beside; not a module of the build. -->
+  <!-- Names the broker of Apache Kafka that gokafka is compared with, for the scripts beside and for the long tests of links; not a module of the build. -->
   <artifactId>gokafka-kafka-broker</artifactId>
   <packaging>pom</packaging>
   <name>gokafka: Apache Kafka, to compare with</name>
@@ -25,5 +25,28 @@
       <artifactId>kafka-tools</artifactId>
       <version>${kafka.version}</version>
     </dependency>
+    <!-- For the application that the tests of links move. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- MirrorMaker 2, which links are compared with. Its newest release on Central has the version of the tools. -->
+    <profile>
+      <id>mirror-maker</id>
+      <properties>
+        <kafka.version>${kafka-tools.version}</kafka.version>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-mirror</artifactId>
+          <version>${kafka.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

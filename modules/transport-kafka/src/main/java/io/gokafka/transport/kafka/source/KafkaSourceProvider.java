@@ -19,6 +19,9 @@ public final class KafkaSourceProvider implements SourceProvider {
 
     @Override
     public Source open(List<HostPort> addresses, SourceSettings settings) {
-        throw new ConfigException("this version cannot read from Kafka");
+        if (addresses.isEmpty()) {
+            throw new ConfigException("a source needs the address of at least one broker");
+        }
+        return new KafkaSource(addresses, ConnectionSettings.of(settings));
     }
 }

@@ -1,0 +1,124 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.source.SourceException;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
+
+/** A connection to one broker of a source. Threading: one thread at a time; any thread may close it. */
+final class BrokerConnection implements AutoCloseable {
+    private static final int MAX_VERSIONS_BYTES = 64 << 10;
+    private static final int MAX_ANSWER_BYTES = 64 << 20;
+
+    /** Kafka closes a connection after ten idle minutes. */
+    private static final Duration MAX_IDLE = Duration.ofMinutes(1);
+
+    private final HostPort address;
+    private final ConnectionSettings settings;
+    private final Socket socket = new Socket();
+    private @Nullable Wire wire;
+    private ApiVersionsResponseData versions = new ApiVersionsResponseData();
+    private long openedAt;
+    private long usedAt;
+    private long lifetimeNanos = Long.MAX_VALUE;
+
+    BrokerConnection(HostPort address, ConnectionSettings settings) {
+        this.address = address;
+        this.settings = settings;
+    }
+
+    /** Connects, learns the broker's versions, and logs in. Throws {@link SourceException} when the broker refuses. */
+    void open() throws IOException {
+        openedAt = System.nanoTime();
+        int timeout = Math.toIntExact(settings.timeout().toMillis());
+        socket.setTcpNoDelay(true);
+        socket.setKeepAlive(true);
+        socket.connect(address.toSocketAddress(), timeout / 2);
+        socket.setSoTimeout(timeout);
+        wire = new Wire(settings.tls().isPresent() ? handshake(settings.tls().get()) : socket, settings.clientId());
+        versions = wire.call(
+                ReadRequest.API_VERSIONS,
+                (short) 0,
+                new ApiVersionsRequestData(),
+                MAX_VERSIONS_BYTES,
+                settings.timeout());
+        if (settings.login().isPresent()) {
+            // A new connection replaces this one well before the source ends the session (KIP-368).
+            SaslLogin.run(this, settings.login().get()).ifPresent(session -> lifetimeNanos = session.toNanos() / 2);
+        }
+    }
+
+    private Socket handshake(SSLContext context) throws IOException {
+        SSLSocket tls =
+                (SSLSocket) context.getSocketFactory().createSocket(socket, address.host(), address.port(), true);
+        SSLParameters parameters = tls.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(settings.checksHost() ? "HTTPS" : null);
+        tls.setSSLParameters(parameters);
+        tls.startHandshake();
+        return tls;
+    }
+
+    HostPort address() {
+        return address;
+    }
+
+    /** Whether the connection is too old, or was idle for too long, to be used again. */
+    boolean isExpired() {
+        long now = System.nanoTime();
+        return now - openedAt > lifetimeNanos || now - usedAt > MAX_IDLE.toNanos();
+    }
+
+    /** Whether the broker has a version of the request that this class can send. */
+    boolean serves(ReadRequest<?, ?> kind) {
+        return version(kind) >= 0;
+    }
+
+    private short version(ReadRequest<?, ?> kind) {
+        ApiVersionsResponseData.ApiVersion served = versions.apiKeys().find(kind.key.id);
+        return served == null || served.maxVersion() < kind.oldest || served.minVersion() > kind.newest
+                ? -1
+                : (short) Math.min(served.maxVersion(), kind.newest);
+    }
+
+    <Q extends ApiMessage, R extends ApiMessage> R call(ReadRequest<Q, R> kind, Q request) throws IOException {
+        return call(kind, request, MAX_ANSWER_BYTES, Duration.ZERO);
+    }
+
+    /**
+     * Waits for the answer.
+     *
+     * @param maxBytes of the answer
+     * @param delay how long the request asks the broker to wait
+     */
+    <Q extends ApiMessage, R extends ApiMessage> R call(ReadRequest<Q, R> kind, Q request, int maxBytes, Duration delay)
+            throws IOException {
+        if (wire == null || !serves(kind)) {
+            throw new SourceException.Refused(
+                    SourceException.Reason.UNSUPPORTED,
+                    "the source's broker " + address + " does not serve " + kind.key.name + " in version " + kind.oldest
+                            + ": a link needs a broker's listener for clients, of Kafka 2.8 or newer");
+        }
+        R answer = wire.call(
+                kind, version(kind), request, maxBytes, settings.timeout().plus(delay));
+        usedAt = System.nanoTime();
+        return answer;
+    }
+
+    /** Closes the socket below TLS, which never blocks. */
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException _) {
+            // nothing is lost: the connection has only read
+        }
+    }
+}

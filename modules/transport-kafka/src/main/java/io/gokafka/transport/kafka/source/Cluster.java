@@ -1,0 +1,91 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.source.SourceException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/** Asks whichever broker of the source answers. Threading: safe for use by several threads. */
+final class Cluster {
+    private final List<HostPort> bootstrap;
+    private final Connections connections;
+
+    /** The brokers that the source has named last. They stand in for bootstrap addresses that fail. */
+    private volatile List<HostPort> advertised = List.of();
+
+    /** Each failure moves this on, so a dead broker delays only one call. */
+    private volatile HostPort preferred;
+
+    Cluster(List<HostPort> bootstrap, Connections connections) {
+        this.bootstrap = List.copyOf(bootstrap);
+        this.connections = connections;
+        this.preferred = bootstrap.getFirst();
+    }
+
+    Connections connections() {
+        return connections;
+    }
+
+    /** The same cluster over other connections. */
+    Cluster over(Connections others) {
+        Cluster same = new Cluster(bootstrap, others);
+        same.advertised = advertised;
+        same.preferred = preferred;
+        return same;
+    }
+
+    Layout layout(Collection<String> topics) {
+        return layout(Layout.request(topics));
+    }
+
+    Layout wholeLayout() {
+        return layout(Layout.requestAll());
+    }
+
+    private Layout layout(MetadataRequestData request) {
+        Layout layout = anyBroker(broker -> new Layout(connections.call(broker, ReadRequest.METADATA, request)));
+        advertised = layout.brokers();
+        return layout;
+    }
+
+    /** Lets the next call begin with another broker. A broker that is cut off from its controller goes on giving an old view. */
+    void preferAnother() {
+        List<HostPort> candidates = candidates();
+        preferred = candidates.get((candidates.indexOf(preferred) + 1) % candidates.size());
+    }
+
+    <Q extends ApiMessage, R extends ApiMessage> R call(ReadRequest<Q, R> kind, Q request) {
+        return anyBroker(broker -> connections.call(broker, kind, request));
+    }
+
+    private <T> T anyBroker(Function<HostPort, T> question) {
+        List<HostPort> candidates = candidates();
+        int first = Math.max(0, candidates.indexOf(preferred));
+        long deadline = System.nanoTime() + connections.settings().timeout().toNanos();
+        List<SourceException> failures = new ArrayList<>();
+        for (int i = 0; i < candidates.size() && (i == 0 || System.nanoTime() - deadline < 0); i++) {
+            try {
+                return question.apply(candidates.get((first + i) % candidates.size()));
+            } catch (SourceException e) {
+                failures.add(e);
+                preferred = candidates.get((first + i + 1) % candidates.size());
+            }
+        }
+        throw failures.stream()
+                .filter(SourceException.Refused.class::isInstance)
+                .findFirst()
+                .orElse(failures.getFirst());
+    }
+
+    private List<HostPort> candidates() {
+        Set<HostPort> all = new LinkedHashSet<>(bootstrap);
+        all.addAll(advertised);
+        return List.copyOf(all);
+    }
+}

@@ -1,0 +1,155 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.source.SourceException;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/** A pool of connections to the brokers of a source. Threading: safe for use by several threads; no lock is held during IO. */
+final class Connections implements AutoCloseable {
+    private static final int MAX_IDLE_PER_BROKER = 4;
+
+    /** So long a failed attempt to connect is repeated from memory. A wrong password then does not flood the source. */
+    private static final Duration AFTER_REFUSAL = Duration.ofSeconds(1);
+
+    private static final Duration AFTER_NO_ANSWER = Duration.ofMillis(100);
+
+    /** Requests on one connection. They only read, so they may be repeated. */
+    interface Exchange<T> {
+        T run(BrokerConnection connection) throws IOException;
+    }
+
+    private record Failure(SourceException why, long until) {}
+
+    private final ConnectionSettings settings;
+    private final Set<BrokerConnection> all = new HashSet<>();
+    private final List<BrokerConnection> idle = new ArrayList<>();
+    private final Map<HostPort, Failure> failures = new HashMap<>();
+    private boolean closed;
+
+    Connections(ConnectionSettings settings) {
+        this.settings = settings;
+    }
+
+    ConnectionSettings settings() {
+        return settings;
+    }
+
+    /** Throws {@link SourceException}. */
+    <Q extends ApiMessage, R extends ApiMessage> R call(HostPort broker, ReadRequest<Q, R> kind, Q request) {
+        return use(broker, connection -> connection.call(kind, request));
+    }
+
+    /** Throws {@link SourceException}. */
+    <T> T use(HostPort broker, Exchange<T> exchange) {
+        try {
+            Optional<BrokerConnection> used = takeIdle(broker);
+            if (used.isPresent()) {
+                try {
+                    return run(used.get(), exchange);
+                } catch (SocketTimeoutException | Wire.TooLarge | Wire.Malformed e) {
+                    throw e;
+                } catch (IOException _) {
+                    // The broker may have closed the idle connection. A new connection tells more.
+                }
+            }
+            return run(connect(broker), exchange);
+        } catch (IOException e) {
+            throw SourceErrors.of(e, broker, settings);
+        }
+    }
+
+    private <T> T run(BrokerConnection connection, Exchange<T> exchange) throws IOException {
+        boolean isUsable = false;
+        try {
+            T result = exchange.run(connection);
+            isUsable = true;
+            return result;
+        } catch (SourceException e) {
+            isUsable = true; // the answer was read whole
+            throw e;
+        } finally {
+            release(connection, isUsable);
+        }
+    }
+
+    private BrokerConnection connect(HostPort broker) {
+        BrokerConnection connection = create(broker);
+        try {
+            connection.open();
+            return connection;
+        } catch (IOException e) {
+            throw failed(connection, SourceErrors.of(e, broker, settings));
+        } catch (SourceException e) {
+            throw failed(connection, e);
+        } catch (RuntimeException e) { // of the pool that hashes passwords, or of TLS
+            throw failed(
+                    connection,
+                    new SourceException.NoAnswer("connecting to the source's broker " + broker + " failed: " + e));
+        }
+    }
+
+    private synchronized BrokerConnection create(HostPort broker) {
+        if (closed || Thread.currentThread().isInterrupted()) {
+            throw new SourceException.NoAnswer("the connection to the source was closed on this side");
+        }
+        long now = System.nanoTime();
+        failures.values().removeIf(failure -> now - failure.until() >= 0);
+        Failure recent = failures.get(broker);
+        if (recent != null) {
+            throw recent.why();
+        }
+        BrokerConnection connection = new BrokerConnection(broker, settings);
+        all.add(connection);
+        return connection;
+    }
+
+    private synchronized SourceException failed(BrokerConnection connection, SourceException why) {
+        release(connection, false);
+        Duration pause = why instanceof SourceException.Refused ? AFTER_REFUSAL : AFTER_NO_ANSWER;
+        failures.put(connection.address(), new Failure(why, System.nanoTime() + pause.toNanos()));
+        return why;
+    }
+
+    private synchronized Optional<BrokerConnection> takeIdle(HostPort broker) {
+        for (BrokerConnection expired :
+                idle.stream().filter(BrokerConnection::isExpired).toList()) {
+            idle.remove(expired);
+            release(expired, false);
+        }
+        Optional<BrokerConnection> found = idle.reversed().stream()
+                .filter(connection -> connection.address().equals(broker))
+                .findFirst();
+        found.ifPresent(idle::remove);
+        return found;
+    }
+
+    private synchronized void release(BrokerConnection connection, boolean isUsable) {
+        long others = idle.stream()
+                .filter(other -> other.address().equals(connection.address()))
+                .count();
+        if (isUsable && !closed && others < MAX_IDLE_PER_BROKER) {
+            idle.add(connection);
+        } else {
+            all.remove(connection);
+            connection.close();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        all.forEach(BrokerConnection::close);
+        all.clear();
+        idle.clear();
+    }
+}

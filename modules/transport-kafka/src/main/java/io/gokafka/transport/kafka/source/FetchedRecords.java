@@ -1,0 +1,64 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.source.Fetched;
+import io.gokafka.api.source.SourceReader;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/** Splits the records of a fetch's answer into batches. */
+final class FetchedRecords {
+    /** All formats have the magic byte at this position. */
+    private static final int MAGIC = 16;
+
+    private FetchedRecords() {}
+
+    /** The whole batches that end after {@code offset}. An unreadable batch is reported once no readable batch stands before it. */
+    static Fetched of(PartitionData answer, long offset) {
+        ByteBuffer rest = answer.records() instanceof MemoryRecords records
+                ? records.buffer().slice()
+                : ByteBuffer.allocate(0);
+        List<RecordBatch> batches = new ArrayList<>();
+        try {
+            while (startsWithWholeBatch(rest)) {
+                RecordBatch batch = RecordBatch.at(rest);
+                rest.position(rest.position() + batch.sizeInBytes());
+                if (batch.takesOffsets() && batch.nextOffset() > offset) {
+                    batches.add(batch);
+                }
+            }
+        } catch (InvalidBatchException e) {
+            if (batches.isEmpty()) {
+                return new Fetched.Unreadable(offset, String.valueOf(e.getMessage()));
+            }
+        }
+        long end = answer.highWatermark();
+        long stableEnd = answer.lastStableOffset() < 0 ? end : Math.min(end, answer.lastStableOffset());
+        return new Fetched.Batches(batches, Math.max(0, answer.logStartOffset()), stableEnd, end);
+    }
+
+    /** Kafka cuts the last batch off at the limit of bytes. */
+    private static boolean startsWithWholeBatch(ByteBuffer rest) {
+        if (rest.remaining() <= MAGIC) {
+            return false;
+        }
+        byte magic = rest.get(rest.position() + MAGIC);
+        if (magic == 0 || magic == 1) {
+            throw new InvalidBatchException(
+                    "the records have format v" + magic + " of Kafka before 0.11, and only v2 can be stored");
+        }
+        int size = RecordBatch.sizeAt(rest, rest.position());
+        if (size > SourceReader.MAX_BATCH_BYTES) {
+            throw new InvalidBatchException(tooLarge());
+        }
+        return size <= rest.remaining();
+    }
+
+    static String tooLarge() {
+        return "the batch is larger than " + (SourceReader.MAX_BATCH_BYTES >> 20) + " MiB";
+    }
+}

@@ -1,0 +1,141 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.source.SourceAccess;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.message.DescribeAclsRequestData;
+import org.apache.kafka.common.message.DescribeAclsResponseData;
+import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
+import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.resource.PatternType;
+
+/** The ACLs, quotas and users of a Kafka source. */
+record KafkaAccess(Cluster cluster) implements SourceAccess {
+    private static final String CLUSTER = "the cluster";
+
+    @Override
+    public Acls acls() {
+        DescribeAclsResponseData answer = cluster.call(
+                ReadRequest.DESCRIBE_ACLS,
+                new DescribeAclsRequestData()
+                        .setResourceTypeFilter(org.apache.kafka.common.resource.ResourceType.ANY.code())
+                        .setResourceNameFilter(null)
+                        .setPatternTypeFilter(PatternType.ANY.code())
+                        .setPrincipalFilter(null)
+                        .setHostFilter(null)
+                        .setOperation(AclOperation.ANY.code())
+                        .setPermissionType(AclPermissionType.ANY.code()));
+        if (answer.errorCode() != Errors.SECURITY_DISABLED.code()) {
+            SourceErrors.check(answer.errorCode(), CLUSTER, "Describe");
+        }
+        return acls(answer);
+    }
+
+    static Acls acls(DescribeAclsResponseData answer) {
+        List<Acl> acls = new ArrayList<>();
+        List<ForeignAcl> foreign = new ArrayList<>();
+        for (var resource : answer.resources()) {
+            var kafkaType = org.apache.kafka.common.resource.ResourceType.fromCode(resource.resourceType());
+            PatternType pattern = PatternType.fromCode(resource.patternType());
+            Optional<ResourceType> type = named(ResourceType.values(), kafkaType.name());
+            for (var rule : resource.acls()) {
+                AclOperation kafkaOperation = AclOperation.fromCode(rule.operation());
+                Optional<Operation> operation = named(Operation.values(), kafkaOperation.name());
+                boolean allows = rule.permissionType() == AclPermissionType.ALLOW.code();
+                boolean existsHere = type.isPresent() && operation.isPresent();
+                if (existsHere && pattern.isSpecific() && rule.principal().startsWith(Acl.USER)) {
+                    acls.add(new Acl(
+                            rule.principal(),
+                            rule.host(),
+                            allows,
+                            operation.get(),
+                            type.get(),
+                            resource.resourceName(),
+                            pattern == PatternType.PREFIXED));
+                } else {
+                    String text =
+                            (allows ? "allow " : "deny ") + rule.principal() + " " + kafkaOperation + " on " + kafkaType
+                                    + " '" + resource.resourceName() + (pattern == PatternType.PREFIXED ? "*'" : "'");
+                    foreign.add(new ForeignAcl(text, existsHere && !allows));
+                }
+            }
+        }
+        return new Acls(acls, foreign);
+    }
+
+    @Override
+    public Quotas quotas() {
+        DescribeClientQuotasResponseData answer =
+                cluster.call(ReadRequest.DESCRIBE_QUOTAS, new DescribeClientQuotasRequestData());
+        SourceErrors.check(answer.errorCode(), CLUSTER, "DescribeConfigs");
+        return quotas(answer);
+    }
+
+    static Quotas quotas(DescribeClientQuotasResponseData answer) {
+        Map<QuotaEntity, Map<QuotaType, Double>> quotas = new HashMap<>();
+        List<String> foreign = new ArrayList<>();
+        for (var entry :
+                Objects.requireNonNullElse(answer.entries(), List.<DescribeClientQuotasResponseData.EntryData>of())) {
+            Map<String, String> names = new TreeMap<>();
+            entry.entity()
+                    .forEach(part -> names.put(
+                            part.entityType(), Objects.requireNonNullElse(part.entityName(), QuotaEntity.DEFAULT)));
+            // An empty name would pass for the default here.
+            boolean existsHere = entry.entity().stream().noneMatch(part -> "".equals(part.entityName()))
+                    && Set.of(ClientQuotaEntity.USER, ClientQuotaEntity.CLIENT_ID, ClientQuotaEntity.IP)
+                            .containsAll(names.keySet());
+            for (var value : entry.values()) {
+                Optional<QuotaType> type = named(QuotaType.values(), value.key());
+                if (existsHere && type.isPresent()) {
+                    quotas.computeIfAbsent(entity(names), _ -> new EnumMap<>(QuotaType.class))
+                            .put(type.get(), value.value());
+                } else {
+                    foreign.add(value.key() + " of " + names);
+                }
+            }
+        }
+        return new Quotas(quotas, foreign);
+    }
+
+    private static QuotaEntity entity(Map<String, String> names) {
+        return new QuotaEntity(
+                Optional.ofNullable(names.get(ClientQuotaEntity.USER)),
+                Optional.ofNullable(names.get(ClientQuotaEntity.CLIENT_ID)),
+                Optional.ofNullable(names.get(ClientQuotaEntity.IP)));
+    }
+
+    @Override
+    public List<String> users() {
+        DescribeUserScramCredentialsResponseData answer =
+                cluster.call(ReadRequest.DESCRIBE_USERS, new DescribeUserScramCredentialsRequestData().setUsers(null));
+        if (answer.errorCode() != Errors.SECURITY_DISABLED.code()) {
+            SourceErrors.check(answer.errorCode(), CLUSTER, "Describe");
+        }
+        return answer.results().stream().map(result -> result.user()).sorted().toList();
+    }
+
+    private static <E extends Enum<E>> Optional<E> named(E[] constants, String name) {
+        return Arrays.stream(constants)
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst();
+    }
+}

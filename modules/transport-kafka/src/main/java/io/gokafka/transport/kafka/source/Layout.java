@@ -1,0 +1,115 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.transport.kafka.api.Uuids;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+
+/** One broker's view of the source's brokers, topics and leaders. The view may be out of date. Immutable. */
+final class Layout {
+    /** The leader of a partition. */
+    record Route(UUID topicId, HostPort leader, int leaderEpoch) {}
+
+    private final String clusterId;
+    private final Map<Integer, HostPort> brokers = new TreeMap<>();
+    private final Map<String, MetadataResponseTopic> topics = new TreeMap<>();
+    private final Map<TopicPartition, MetadataResponsePartition> partitions = new HashMap<>();
+
+    Layout(MetadataResponseData answer) {
+        clusterId = Objects.requireNonNullElse(answer.clusterId(), "");
+        answer.brokers().forEach(broker -> brokers.put(broker.nodeId(), address(broker)));
+        for (MetadataResponseTopic topic : answer.topics()) {
+            String name = Objects.requireNonNullElse(topic.name(), "");
+            topics.put(name, topic);
+            topic.partitions().forEach(each -> partitions.put(new TopicPartition(name, each.partitionIndex()), each));
+        }
+        if (brokers.isEmpty()) {
+            throw new SourceException.NoAnswer("the source names no broker yet; it may be starting");
+        }
+    }
+
+    private static HostPort address(MetadataResponseData.MetadataResponseBroker broker) {
+        try {
+            return new HostPort(broker.host(), broker.port());
+        } catch (IllegalArgumentException e) {
+            throw new SourceException.Refused(
+                    SourceException.Reason.UNSUPPORTED,
+                    "advertised.listeners of the source's broker " + broker.nodeId() + " is wrong: " + e.getMessage());
+        }
+    }
+
+    /** Asks about some topics, and creates none. */
+    static MetadataRequestData request(Collection<String> topics) {
+        return new MetadataRequestData()
+                .setAllowAutoTopicCreation(false)
+                .setTopics(topics.stream()
+                        .distinct()
+                        .map(name -> new MetadataRequestTopic().setName(name))
+                        .toList());
+    }
+
+    /** Asks about all topics, and creates none. */
+    static MetadataRequestData requestAll() {
+        return new MetadataRequestData().setAllowAutoTopicCreation(false).setTopics(null);
+    }
+
+    String clusterId() {
+        return clusterId;
+    }
+
+    List<HostPort> brokers() {
+        return List.copyOf(brokers.values());
+    }
+
+    /** By name; includes the topics that have an error. */
+    Collection<MetadataResponseTopic> topics() {
+        return topics.values();
+    }
+
+    /** The partitions of a topic; none when the topic is unknown. */
+    List<TopicPartition> partitionsOf(String name) {
+        MetadataResponseTopic topic = topics.get(name);
+        return topic == null
+                ? List.of()
+                : topic.partitions().stream()
+                        .map(partition -> new TopicPartition(name, partition.partitionIndex()))
+                        .toList();
+    }
+
+    /** Throws {@link SourceException} when the topic is unknown or forbidden. */
+    UUID topicId(String name) {
+        MetadataResponseTopic topic = topics.get(name);
+        if (topic == null || topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) {
+            throw SourceErrors.missing(SourceErrors.topic(name));
+        }
+        SourceErrors.check(topic.errorCode(), SourceErrors.topic(name), "Describe");
+        return Uuids.of(topic.topicId());
+    }
+
+    /** Throws {@link SourceException} when the partition is unknown or forbidden, or has no leader. */
+    Route route(TopicPartition partition) {
+        UUID topicId = topicId(partition.topic());
+        MetadataResponsePartition state = partitions.get(partition);
+        if (state == null) {
+            throw SourceErrors.missing("partition " + partition);
+        }
+        HostPort leader = brokers.get(state.leaderId());
+        if (leader == null) {
+            throw new SourceException.NoAnswer("partition " + partition + " has no leader at the source");
+        }
+        return new Route(topicId, leader, state.leaderEpoch());
+    }
+}

@@ -1,0 +1,114 @@
+package io.gokafka.transport.kafka.source;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.tls.CryptoThreads;
+import java.io.IOException;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.NameCallback;
+import javax.security.auth.callback.PasswordCallback;
+import javax.security.sasl.SaslClient;
+import javax.security.sasl.SaslException;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.SaslHandshakeResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
+
+/** Logs in at a source's broker with PLAIN or SCRAM. Uses no JAAS, so no login module is loaded. */
+final class SaslLogin {
+    /** Kafka allows 16,384 iterations. More than 99,999 would only keep a thread busy. */
+    private static final Pattern TOO_MANY_ITERATIONS = Pattern.compile(",i=\\d{6}");
+
+    private final BrokerConnection connection;
+    private final ConnectionSettings.Login login;
+    private long sessionMillis;
+
+    private SaslLogin(BrokerConnection connection, ConnectionSettings.Login login) {
+        this.connection = connection;
+        this.login = login;
+    }
+
+    /** Returns how long the session lasts, when the broker limits it. Throws {@link SourceException} when the login fails. */
+    static Optional<Duration> run(BrokerConnection connection, ConnectionSettings.Login login) throws IOException {
+        SaslLogin sasl = new SaslLogin(connection, login);
+        sasl.chooseMechanism();
+        if (login.mechanism().equals("PLAIN")) {
+            var _ = sasl.exchange(("\0" + login.user() + "\0" + login.password()).getBytes(UTF_8));
+        } else {
+            sasl.scram();
+        }
+        return sasl.sessionMillis > 0
+                ? Optional.of(Duration.ofMillis(Math.min(sasl.sessionMillis, Integer.MAX_VALUE)))
+                : Optional.empty();
+    }
+
+    private void chooseMechanism() throws IOException {
+        SaslHandshakeResponseData answer = connection.call(
+                ReadRequest.SASL_HANDSHAKE, new SaslHandshakeRequestData().setMechanism(login.mechanism()));
+        if (answer.errorCode() != Errors.NONE.code()) {
+            throw refused(
+                    answer.mechanisms().isEmpty()
+                            ? "the listener takes no login; set security.protocol to PLAINTEXT or SSL"
+                            : "the listener offers " + String.join(", ", answer.mechanisms()) + "; set sasl.mechanism");
+        }
+    }
+
+    private void scram() throws IOException {
+        SaslClient client;
+        try {
+            client = new ScramSaslClient(ScramMechanism.forMechanismName(login.mechanism()), this::fill);
+        } catch (NoSuchAlgorithmException e) {
+            throw refused("this Java lacks the mechanism's hash function");
+        }
+        byte[] challenge = exchange(respond(client, new byte[0]).orElseThrow());
+        if (TOO_MANY_ITERATIONS.matcher(new String(challenge, UTF_8)).find()) {
+            throw refused("the broker asks for more than 99,999 iterations");
+        }
+        byte[] proof =
+                CryptoThreads.PASSWORDS.call(() -> respond(client, challenge)).orElseThrow();
+        var _ = respond(client, exchange(proof)); // checks that the broker knows the password too
+    }
+
+    private Optional<byte[]> respond(SaslClient client, byte[] challenge) {
+        try {
+            return Optional.ofNullable(client.evaluateChallenge(challenge));
+        } catch (SaslException | RuntimeException e) {
+            throw refused("the broker's SCRAM message is not valid; check that the address is the source's");
+        }
+    }
+
+    private void fill(Callback[] callbacks) {
+        for (Callback callback : callbacks) {
+            if (callback instanceof NameCallback name) {
+                name.setName(login.user());
+            } else if (callback instanceof PasswordCallback password) {
+                password.setPassword(login.password().toCharArray());
+            }
+        }
+    }
+
+    private byte[] exchange(byte[] message) throws IOException {
+        SaslAuthenticateResponseData answer =
+                connection.call(ReadRequest.SASL_AUTHENTICATE, new SaslAuthenticateRequestData().setAuthBytes(message));
+        if (answer.errorCode() != Errors.NONE.code()) {
+            // The broker's own text is left out: a broker could repeat the password in it.
+            throw refused("the user or the password is wrong; correct the file of --source-config");
+        }
+        sessionMillis = answer.sessionLifetimeMs();
+        return answer.authBytes();
+    }
+
+    private SourceException refused(String why) {
+        return new SourceException.Refused(
+                SourceException.Reason.LOGIN,
+                "the login of " + login + " at the source's broker " + connection.address() + " failed: " + why);
+    }
+}

@@ -1,0 +1,106 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.source.SourceException.NoAnswer;
+import io.gokafka.api.source.SourceException.Reason;
+import io.gokafka.api.source.SourceException.Refused;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import javax.net.ssl.SSLException;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Turns Kafka's error codes and the failures of sockets into "no" or "no answer", with advice. */
+final class SourceErrors {
+    /** The record types with which an answer in TLS begins: an alert or a handshake, then the major version. */
+    private static final int TLS_ALERT = 0x1503;
+
+    private static final int TLS_HANDSHAKE = 0x1603;
+
+    private SourceErrors() {}
+
+    /**
+     * The failure for an error code.
+     *
+     * @param resource as {@code topic 'orders'}
+     * @param operation the right that the request needs on the resource, as {@code Read}
+     */
+    static SourceException of(short code, String resource, String operation) {
+        Errors error = Errors.forCode(code);
+        return switch (error) {
+            case TOPIC_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
+                new Refused(
+                        Reason.RIGHTS,
+                        "the link's user lacks the right " + operation + " on " + resource
+                                + " at the source: add an ACL there that allows it");
+            case UNSUPPORTED_VERSION, UNSUPPORTED_COMPRESSION_TYPE, INVALID_REQUEST, INVALID_TOPIC_EXCEPTION ->
+                new Refused(Reason.UNSUPPORTED, "the source refuses a request about " + resource + " with " + error);
+            case UNSTABLE_OFFSET_COMMIT ->
+                new NoAnswer("an unfinished transaction at the source holds offsets of " + resource);
+            default -> new NoAnswer("the source answers a request about " + resource + " with " + error);
+        };
+    }
+
+    /** Throws the failure for an error code, unless there is no error. */
+    static void check(short code, String resource, String operation) {
+        if (code != Errors.NONE.code()) {
+            throw of(code, resource, operation);
+        }
+    }
+
+    static String topic(String name) {
+        return "topic '" + name + "'";
+    }
+
+    static SourceException missing(String resource) {
+        return new Refused(Reason.MISSING, "the source has no " + resource);
+    }
+
+    static SourceException leftOut(Object resource) {
+        return new NoAnswer("the source's answer leaves out " + resource);
+    }
+
+    /** The failure of a connection. */
+    static SourceException of(IOException failure, HostPort address, ConnectionSettings settings) {
+        String broker = "the source's broker " + address;
+        return switch (failure) {
+            case UnknownHostException _, ConnectException _, NoRouteToHostException _ ->
+                new NoAnswer(
+                        broker + " cannot be reached ("
+                                + (failure instanceof UnknownHostException ? "unknown host" : failure.getMessage())
+                                + "): check that it runs, and that each broker here can reach the source's advertised listeners");
+            case SocketTimeoutException _ ->
+                new NoAnswer(broker + " does not answer in time (request.timeout.ms is "
+                        + settings.timeout().toMillis() + "): check the broker, and the network between the clusters");
+            case Wire.TooLarge large
+            when large.size >>> 16 == TLS_ALERT || large.size >>> 16 == TLS_HANDSHAKE ->
+                new Refused(Reason.LOGIN, broker + " speaks TLS: set security.protocol to SSL or SASL_SSL");
+            case Wire.TooLarge _, Wire.Malformed _ ->
+                new Refused(
+                        Reason.UNSUPPORTED,
+                        broker + " cannot be understood (" + failure.getMessage()
+                                + "): check that the port is a Kafka port");
+            case SSLException tls
+            when tls.getCause() instanceof CertificateException certificate ->
+                new Refused(
+                        Reason.LOGIN,
+                        "the certificate of " + broker + " is not accepted (" + certificate.getMessage()
+                                + "): name its authority in ssl.truststore.location, and use a host that the certificate names");
+            case SSLException tls
+            when String.valueOf(tls.getMessage())
+                    .matches(".*Received fatal alert: .*(certificate|unknown_ca|handshake_failure).*") ->
+                new Refused(
+                        Reason.LOGIN,
+                        broker + " refuses the TLS handshake (" + tls.getMessage()
+                                + "): name a certificate that the source trusts in ssl.keystore.location");
+            default ->
+                new NoAnswer("the connection to " + broker + " has ended"
+                        + (failure.getMessage() == null ? "" : " (" + failure.getMessage() + ")")
+                        + ". If that happens again, check that security.protocol in --source-config fits the listener");
+        };
+    }
+}

@@ -1,0 +1,94 @@
+package io.gokafka.transport.kafka.source;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.requests.RequestUtils;
+
+/** Sends one request at a time over a connected socket, and reads its answer. Threading: one thread at a time. */
+final class Wire {
+    /** An answer is larger than allowed. The connection is unusable afterwards. */
+    static final class TooLarge extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        /** The first four bytes of the answer. */
+        final int size;
+
+        TooLarge(int size, int allowed) {
+            super("an answer has " + Integer.toUnsignedString(size) + " bytes, and allowed are " + allowed);
+            this.size = size;
+        }
+    }
+
+    /** An answer cannot be decoded. */
+    static final class Malformed extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Malformed(String message) {
+            super(message);
+        }
+    }
+
+    private final Socket socket;
+    private final DataInputStream in;
+    private final OutputStream out;
+    private final String clientId;
+    private int correlationId;
+
+    Wire(Socket socket, String clientId) throws IOException {
+        this.socket = socket;
+        this.in = new DataInputStream(socket.getInputStream());
+        this.out = socket.getOutputStream();
+        this.clientId = clientId;
+    }
+
+    /**
+     * Waits for the answer.
+     *
+     * @param maxBytes of the answer
+     * @param silence how long the broker may send nothing
+     */
+    <Q extends ApiMessage, R extends ApiMessage> R call(
+            ReadRequest<Q, R> kind, short version, Q request, int maxBytes, Duration silence) throws IOException {
+        RequestHeaderData header = new RequestHeaderData()
+                .setRequestApiKey(kind.key.id)
+                .setRequestApiVersion(version)
+                .setCorrelationId(++correlationId)
+                .setClientId(clientId);
+        ByteBuffer body = RequestUtils.serialize(header, kind.key.requestHeaderVersion(version), request, version);
+        out.write(ByteBuffer.allocate(Integer.BYTES + body.remaining())
+                .putInt(body.remaining())
+                .put(body)
+                .array());
+        socket.setSoTimeout(Math.toIntExact(silence.toMillis()));
+        int size = in.readInt();
+        if (size < 0 || size > maxBytes) {
+            throw new TooLarge(size, maxBytes);
+        }
+        byte[] frame = new byte[size];
+        in.readFully(frame);
+        return decode(kind, version, new ByteBufferAccessor(ByteBuffer.wrap(frame)));
+    }
+
+    private <R extends ApiMessage> R decode(ReadRequest<?, R> kind, short version, ByteBufferAccessor frame)
+            throws Malformed {
+        try {
+            if (new ResponseHeaderData(frame, kind.key.responseHeaderVersion(version)).correlationId()
+                    != correlationId) {
+                throw new Malformed("the answer to " + kind.key.name + " belongs to another request");
+            }
+            R answer = kind.emptyAnswer.get();
+            answer.read(frame, version);
+            return answer;
+        } catch (RuntimeException e) {
+            throw new Malformed("the answer to " + kind.key.name + " cannot be decoded");
+        }
+    }
+}
