@@ -50,16 +50,6 @@ public record CopyNote(Stage stage, int epoch, long completeAt, boolean dropsTra
         }
     }
 
-    /** The next note, with another stage. */
-    public CopyNote withStage(Stage next) {
-        return new CopyNote(next, epoch, completeAt, false);
-    }
-
-    /** The next note, with another epoch. */
-    public CopyNote withEpoch(int next) {
-        return new CopyNote(stage, next, completeAt, false);
-    }
-
     RecordBatch toBatch(long timestamp) {
         return new ControlBatch(ControlBatch.Type.SOURCE_EPOCH, bytes()).toBatch(timestamp);
     }

@@ -47,6 +47,15 @@ public final class CopyWriter {
         return positions.isPromoted() ? tracker.copyHistory().flatMap(CopyHistory::seal) : Optional.empty();
     }
 
+    /** The offset after the last committed one that came from the source. */
+    public long copiedEnd() {
+        long committed = replica.highWatermark().offset();
+        return tracker.copyHistory()
+                .flatMap(CopyHistory::seal)
+                .map(seal -> Math.min(seal.endOffset(), committed))
+                .orElse(committed);
+    }
+
     /** Whether a transaction has no committed marker; cheap. */
     public boolean hasOpenTransaction() {
         return tracker.hasOpenTransaction();

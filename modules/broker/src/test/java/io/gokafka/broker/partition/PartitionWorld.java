@@ -48,6 +48,7 @@ final class PartitionWorld implements AutoCloseable {
     final FakeRoom room = new FakeRoom();
     private final PartitionServices services;
     private TopicConfig config = DEFAULTS;
+    private boolean isCopy;
     private Storage storage;
     private Partition partition;
     private FakeGroup group;
@@ -89,7 +90,23 @@ final class PartitionWorld implements AutoCloseable {
         this.group = open(leads);
     }
 
+    /** The same as a partition that the metadata calls a copy. */
+    static PartitionWorld ofCopy() {
+        PartitionWorld world = new PartitionWorld();
+        world.restart(true);
+        return world;
+    }
+
+    /** A restart, after which the metadata calls the partition a copy, or does not. */
+    void restart(boolean asCopy) {
+        isCopy = asCopy;
+        restart();
+    }
+
     private Partition create() {
+        if (isCopy) {
+            return Partition.createCopy(new TopicPartition("topic", 0), LOG, storage, config, services);
+        }
         return Partition.create(new TopicPartition("topic", 0), LOG, storage, config, services);
     }
 

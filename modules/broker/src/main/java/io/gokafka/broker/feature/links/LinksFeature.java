@@ -4,6 +4,7 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.feature.links.copy.Copiers;
 import io.gokafka.broker.feature.links.source.LinkSources;
 import io.gokafka.broker.security.access.FeatureRules;
 
@@ -20,6 +21,7 @@ public final class LinksFeature implements BrokerFeature {
     }
 
     private static void install(FeatureContext context) {
-        var _ = LinkSources.install(context);
+        LinkSources sources = LinkSources.install(context);
+        var _ = Copiers.install(context, sources::open);
     }
 }

@@ -1,0 +1,275 @@
+package io.gokafka.broker.feature.links.copy;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceTopics;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.metadata.LinkSource;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.thread.Worker;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * Keeps a copier for each copy that this broker leads, and promotes the partitions whose copying has ended. The metadata says which those are.
+ *
+ * <p>Threading: one job owns the copiers. The methods of {@link PartitionCopies} are safe for use by several threads.
+ */
+public final class Copiers implements PartitionCopies {
+    /** An election is reported to the metadata, which wakes the job. This interval is for what the job could not see yet then. */
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    private static final Duration WHILE_PROMOTING = Duration.ofMillis(50);
+
+    /** How often all partitions of the broker are searched for a copy that the metadata does not know. */
+    private static final Duration ORPHAN_INTERVAL = Duration.ofSeconds(10);
+
+    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(1);
+
+    private final ClusterMetadata metadata;
+    private final HostedPartitions hosted;
+    private final CopyServices services;
+    private final CopyVerifier verifier;
+    private final Promotions promotions = new Promotions();
+    private final Semaphore signal = new Semaphore(0);
+    private final Map<UUID, LinkCopier> links = new LinkedHashMap<>();
+    private volatile Map<PartitionKey, PartitionCopier> copiers = Map.of();
+    private boolean isPromoting;
+    private long orphansSoughtAt;
+
+    Copiers(ClusterMetadata metadata, HostedPartitions hosted, CopyServices services) {
+        this.metadata = metadata;
+        this.hosted = hosted;
+        this.services = services;
+        this.verifier = new CopyVerifier(services);
+        this.orphansSoughtAt = services.nanos().getAsLong();
+        metadata.onChange(image -> {
+            if (!image.links().copies().isEmpty() || !copiers.isEmpty()) {
+                signal.release();
+            }
+        });
+    }
+
+    /**
+     * Adds the job that copies and promotes.
+     *
+     * @param sources opens a link's source. It may throw {@link SourceException} or {@link ConfigException}, and is then asked again later
+     */
+    public static PartitionCopies install(FeatureContext context, Function<LinkSource, Source> sources) {
+        CopyMemory memory = CopyMemory.ofHeap(Runtime.getRuntime().maxMemory());
+        Copiers copiers = new Copiers(
+                context.kernel().metadata(),
+                context.kernel().hosted(),
+                new CopyServices(sources, memory, InstantSource.system(), System::nanoTime));
+        context.addJob(copiers.job());
+        return copiers;
+    }
+
+    Worker job() {
+        return Worker.of("link-copiers", INTERVAL, this::run);
+    }
+
+    /** Runs until the job is interrupted, and then ends the links' threads. */
+    private void run() throws InterruptedException {
+        try {
+            while (true) {
+                signal.drainPermits();
+                ClusterImage image = metadata.image();
+                follow(image);
+                Duration pause = image.links().copies().isEmpty() ? ORPHAN_INTERVAL : INTERVAL;
+                signal.tryAcquire((isPromoting ? WHILE_PROMOTING : pause).toNanos(), TimeUnit.NANOSECONDS);
+            }
+        } finally {
+            closeAll();
+        }
+    }
+
+    private void closeAll() throws InterruptedException {
+        List<LinkCopier> closing = List.copyOf(links.values());
+        links.clear();
+        copiers = Map.of();
+        closing.forEach(LinkCopier::close);
+        for (LinkCopier link : closing) {
+            link.join(CLOSE_PATIENCE);
+        }
+    }
+
+    private void follow(ClusterImage image) {
+        isPromoting = false;
+        Map<PartitionKey, PartitionCopier> next = new HashMap<>();
+        Set<UUID> needed = new HashSet<>();
+        int copying = (int) image.links().links().values().stream()
+                .filter(link -> !link.isPaused())
+                .count();
+        for (LinkSet link : image.links().links().values()) {
+            if (follow(image, link, copying, next)) {
+                needed.add(link.id());
+            }
+        }
+        copiers = next;
+        for (UUID id : List.copyOf(links.keySet())) {
+            if (!needed.contains(id)) {
+                Objects.requireNonNull(links.remove(id)).close();
+            }
+        }
+        promoteOrphans(image);
+    }
+
+    /** Returns whether this broker leads a read-only partition of the link. */
+    private boolean follow(
+            ClusterImage image, LinkSet link, int copyingLinks, Map<PartitionKey, PartitionCopier> next) {
+        Map<PartitionCopier, CopySet> work = new LinkedHashMap<>();
+        int known = next.size();
+        int inCluster = 0;
+        for (CopySet copy : image.links().copiesOf(link.id())) {
+            inCluster += copy.state().isCopying() ? partitionCount(image, copy) : 0;
+            forEachLed(image, copy, (key, partition) -> {
+                if (partition.copy().isReadOnly()) {
+                    PartitionCopier copier = copierOf(key, partition, link);
+                    next.put(key, copier);
+                    if (!copy.state().isCopying()) {
+                        promote(partition, copier.status());
+                    } else if (!link.isPaused()) {
+                        work.put(copier, copy);
+                    }
+                }
+            });
+        }
+        if (next.size() == known) {
+            return false;
+        }
+        double share = work.isEmpty() ? 0 : (double) link.bytesPerSecond() * work.size() / inCluster;
+        linkCopier(link).assign(new LinkCopier.Work(link.source(), work, share, copyingLinks));
+        return true;
+    }
+
+    private PartitionCopier copierOf(PartitionKey key, Partition partition, LinkSet link) {
+        PartitionCopier copier = copiers.get(key);
+        return copier != null && copier.partition().equals(partition)
+                ? copier
+                : new PartitionCopier(partition, services, linkCopier(link)::wake);
+    }
+
+    private LinkCopier linkCopier(LinkSet link) {
+        return links.computeIfAbsent(link.id(), _ -> {
+            LinkCopier copier = new LinkCopier(link.name(), services);
+            copier.start();
+            return copier;
+        });
+    }
+
+    private void promote(Partition partition, CopyStatus status) {
+        isPromoting = true;
+        if (!status.isBackingOff()) {
+            promotions.promote(partition, status);
+        }
+    }
+
+    /** A log may lose its promotion when a replica is made to lead alone. If the link is deleted by then, no record names the topic. */
+    private void promoteOrphans(ClusterImage image) {
+        long now = services.nanos().getAsLong();
+        if (now - orphansSoughtAt < ORPHAN_INTERVAL.toNanos()) {
+            return;
+        }
+        orphansSoughtAt = now;
+        for (HostedPartition each : hosted.all()) {
+            if (each instanceof Partition partition && partition.copy().isReadOnly()) {
+                image.topic(partition.name().topic())
+                        .filter(topic -> image.links().copy(topic.id()).isEmpty())
+                        .flatMap(topic -> led(
+                                new PartitionKey(topic.id(), partition.name().partition())))
+                        .filter(partition::equals)
+                        .ifPresent(orphan -> promote(orphan, new CopyStatus(services.nanos())));
+            }
+        }
+    }
+
+    private static int partitionCount(ClusterImage image, CopySet copy) {
+        return image.topic(copy.topic()).map(ClusterImage.Topic::partitionCount).orElse(0);
+    }
+
+    private void forEachLed(ClusterImage image, CopySet copy, BiConsumer<PartitionKey, Partition> action) {
+        int count = partitionCount(image, copy);
+        for (int number = 0; number < count; number++) {
+            PartitionKey key = new PartitionKey(copy.topic(), number);
+            led(key).ifPresent(partition -> action.accept(key, partition));
+        }
+    }
+
+    /** A group that the cluster does not know to have begun may begin anew, without what it has committed. */
+    private Optional<Partition> led(PartitionKey key) {
+        return hosted.find(key)
+                .filter(each -> each.replica().isLeader() && each.replica().hasBegun())
+                .filter(Partition.class::isInstance)
+                .map(Partition.class::cast);
+    }
+
+    @Override
+    public void requireSupport() {
+        if (metadata.replica().lacksProposeAt()) {
+            throw new RequestException(
+                    ErrorCode.UNSUPPORTED, Stops.unsupported().message());
+        }
+    }
+
+    @Override
+    public List<CopyProgress> progress(UUID link) {
+        ClusterImage image = metadata.image();
+        List<CopyProgress> all = new ArrayList<>();
+        for (CopySet copy : image.links().copiesOf(link)) {
+            forEachLed(image, copy, (key, partition) -> {
+                if (partition.replica().isLeaderReady()) {
+                    all.add(progress(key, partition));
+                }
+            });
+        }
+        return all;
+    }
+
+    private CopyProgress progress(PartitionKey key, Partition partition) {
+        PartitionCopier copier = copiers.get(key);
+        CopyStatus status = copier != null && copier.partition().equals(partition)
+                ? copier.status()
+                : new CopyStatus(services.nanos());
+        return status.progress(key, partition);
+    }
+
+    @Override
+    public CopyComparison verify(UUID topic, int partition, long fromOffset) throws InterruptedException {
+        ClusterImage image = metadata.image();
+        CopySet copy = image.links().copy(topic).orElseThrow(() -> noLink(topic));
+        LinkSet link = image.links().link(copy.link()).orElseThrow(() -> noLink(topic));
+        Partition led = led(new PartitionKey(topic, partition))
+                .filter(each -> each.replica().isLeaderReady())
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.NOT_LEADER,
+                        "this broker does not lead partition " + partition + " of topic '" + copy.name() + "'"));
+        return verifier.verify(led, link.source(), copy.sourceTopic().orElse(SourceTopics.NO_ID), fromOffset);
+    }
+
+    private static RequestException noLink(UUID topic) {
+        return new RequestException(ErrorCode.INVALID_REQUEST, "no link has copied the topic with id " + topic);
+    }
+}

@@ -1,0 +1,72 @@
+package io.gokafka.broker.feature.links.copy;
+
+import io.gokafka.api.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Bounds the batches that all links of a broker hold. Half of the memory is for batches that wait for their commit. The readers share a quarter for
+ * the answers under way, and the last answers may exceed the half by that much.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class CopyMemory {
+    private static final int LEAST_FETCH = 64 << 10;
+
+    private final long total;
+    private final AtomicLong uncommitted = new AtomicLong();
+
+    CopyMemory(long total) {
+        this.total = total;
+    }
+
+    /** An eighth of the heap, and at most 128 MiB. */
+    static CopyMemory ofHeap(long heapBytes) {
+        return new CopyMemory(Math.min(heapBytes / 8, 128 << 20));
+    }
+
+    /** Whether a link may fetch. */
+    boolean hasRoom() {
+        return uncommitted.get() < total / 2;
+    }
+
+    /** With so many uncommitted bytes a partition fetches no more, so a partition that cannot commit leaves room for the others. */
+    long partitionBytes() {
+        return total / 8;
+    }
+
+    /** What the reader of one of so many links may have under way. */
+    int fetchBytes(int links) {
+        return (int) Math.max(LEAST_FETCH, total / 4 / Math.max(2, links));
+    }
+
+    void take(long bytes) {
+        uncommitted.addAndGet(bytes);
+    }
+
+    void giveBack(long bytes) {
+        uncommitted.addAndGet(-bytes);
+    }
+
+    /** The batches in a buffer of their own. A slice of a large answer would keep the whole answer in memory, and count only for its own size. */
+    static List<RecordBatch> detached(List<RecordBatch> batches) {
+        long bytes = batches.stream().mapToLong(RecordBatch::sizeInBytes).sum();
+        if (batches.isEmpty() || isMostOfItsArray(batches.getFirst().buffer(), bytes)) {
+            return batches;
+        }
+        ByteBuffer own = ByteBuffer.allocate(Math.toIntExact(bytes));
+        List<RecordBatch> copies = new ArrayList<>(batches.size());
+        for (RecordBatch batch : batches) {
+            int position = own.position();
+            copies.add(RecordBatch.at(own.put(batch.buffer()).slice(position, batch.sizeInBytes())));
+        }
+        return copies;
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // only the array's length is read
+    private static boolean isMostOfItsArray(ByteBuffer buffer, long bytes) {
+        return buffer.hasArray() && buffer.array().length <= bytes + bytes / 4;
+    }
+}

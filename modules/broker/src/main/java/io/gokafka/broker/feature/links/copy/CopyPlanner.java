@@ -1,0 +1,242 @@
+package io.gokafka.broker.feature.links.copy;
+
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.source.Fetched;
+import io.gokafka.api.source.SourceReader;
+import io.gokafka.broker.partition.CopiedBatch;
+import io.gokafka.broker.partition.CopyHistory;
+import io.gokafka.broker.partition.CopyNote;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+
+/**
+ * Decides what the answers of the source do to one copy. It does no IO, and assumes that its steps succeed: after a failure, a new planner
+ * starts from the log.
+ *
+ * <p>Times are milliseconds since 1970. Threading: for one thread.
+ */
+final class CopyPlanner {
+    /** A source that was compacted long ago has gaps everywhere. Without this time, a tiny {@code delete.retention.ms} would stop each first pass. */
+    static final Duration SHORTEST_FIRST_PASS = Duration.ofMinutes(1);
+
+    /** A compacted copy notes at most this often that it is complete. */
+    static final Duration SHORTEST_NOTE_INTERVAL = Duration.ofSeconds(10);
+
+    /**
+     * What the topic's settings and the operator allow.
+     *
+     * @param tombstoneMillis {@code delete.retention.ms}; empty when the topic is not compacted
+     * @param acceptedBelow the offset below which an operator has accepted missing records
+     */
+    record Rules(OptionalLong tombstoneMillis, long acceptedBelow) {}
+
+    /**
+     * The log when the planner starts.
+     *
+     * @param history empty when no link has written to the log
+     */
+    record Log(Optional<CopyHistory> history, long start, long end, boolean hasOpenTransaction) {}
+
+    /** The steps to take, and the stop that follows them. */
+    record Plan(List<CopyStep> steps, Optional<CopyStop> stop) {}
+
+    private final Log first;
+    private final Completeness completeness;
+    private final List<CopyStep> steps = new ArrayList<>();
+    private CopyNote note;
+    private boolean isNoted;
+    private int lastEpoch;
+    private boolean hasRecords;
+    private long start;
+    private long end;
+
+    /** Above {@link #end} when the source starts there. The source's first batch may begin below its start. */
+    private long fetchOffset;
+
+    CopyPlanner(Log log, long now) {
+        this.first = log;
+        this.note = log.history()
+                .map(CopyHistory::note)
+                .orElse(new CopyNote(CopyNote.Stage.FIRST_PASS, CopyNote.NO_EPOCH, now, false));
+        this.isNoted = log.history().isPresent();
+        this.lastEpoch = log.history().map(CopyHistory::lastEpoch).orElse(CopyNote.NO_EPOCH);
+        this.hasRecords = log.history().filter(CopyHistory::hasRecords).isPresent();
+        this.completeness = new Completeness(note.completeAt());
+        this.start = log.start();
+        this.end = log.end();
+        this.fetchOffset = end;
+    }
+
+    /** The stop that an earlier leader has written into the log. */
+    Optional<CopyStop> storedStop() {
+        return note.stage() == CopyNote.Stage.DIVERGED
+                ? Optional.of(Stops.lostRecords(end, OptionalLong.empty()))
+                : Optional.empty();
+    }
+
+    /** What to ask the source for. */
+    SourceReader.Position position(UUID sourceTopic) {
+        return new SourceReader.Position(sourceTopic, fetchOffset, lastEpoch);
+    }
+
+    /**
+     * Takes the source's answer for the {@link #position}.
+     *
+     * @param askedAt a time before the source was asked
+     */
+    Plan plan(Fetched fetched, Rules rules, long askedAt, long now) {
+        Optional<CopyStop> stop = switch (fetched) {
+            case Fetched.Batches batches -> copy(batches, rules, askedAt, now);
+            case Fetched.BeforeStart(long sourceStart) -> jumpTo(sourceStart, rules, askedAt);
+            case Fetched.Diverged(long agreed) -> diverged(agreed);
+            case Fetched.Recreated _ -> Optional.of(Stops.recreated());
+            case Fetched.Unreadable(long offset, String why) -> Optional.of(Stops.badBatch(offset, why));
+            case Fetched.Failed _ -> Optional.empty();
+        };
+        Plan plan = new Plan(List.copyOf(steps), stop);
+        steps.clear();
+        return plan;
+    }
+
+    /** The stop goes into the log: the source may grow past the copy's end again, and then look whole to a later leader. */
+    private Optional<CopyStop> diverged(long agreed) {
+        write(CopyNote.Stage.DIVERGED, note.epoch(), false);
+        return Optional.of(Stops.lostRecords(end, OptionalLong.of(agreed)));
+    }
+
+    private Optional<CopyStop> jumpTo(long sourceStart, Rules rules, long askedAt) {
+        if (sourceStart <= fetchOffset) {
+            return Optional.empty();
+        }
+        if (hasRecords || note.stage() != CopyNote.Stage.FIRST_PASS) {
+            if (sourceStart > rules.acceptedBelow()) {
+                return Optional.of(Stops.gap(end, sourceStart));
+            }
+            // The markers of the open transactions may be in the gap. So the records go first, and then the
+            // transactions.
+            followStart(end);
+            completeness.restart(askedAt);
+            write(CopyNote.Stage.FIRST_PASS, CopyNote.NO_EPOCH, true);
+        }
+        fetchOffset = sourceStart;
+        lastEpoch = CopyNote.NO_EPOCH;
+        return Optional.empty();
+    }
+
+    private Optional<CopyStop> copy(Fetched.Batches fetched, Rules rules, long askedAt, long now) {
+        followStart(fetched.start()); // first, as that makes room on a full disk
+        if (!hasRecords || start == end) {
+            completeness.restart(askedAt);
+        }
+        for (RecordBatch batch : fetched.batches()) {
+            Optional<CopyStop> stop = copy(batch, fetched.end(), rules, now);
+            if (stop.isPresent()) {
+                return stop;
+            }
+        }
+        if (fetchOffset > end && fetched.end() == fetchOffset) {
+            writeEpoch(CopyNote.NO_EPOCH); // the source is empty, and starts there
+            skipTo(fetchOffset);
+        }
+        followStart(fetched.start());
+        boolean hasReachedEnd = completeness.observe(fetched.end(), askedAt, end);
+        if (hasReachedEnd && (note.stage() == CopyNote.Stage.FIRST_PASS || isNoteDue(rules))) {
+            write(CopyNote.Stage.FOLLOWING, note.epoch(), false);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<CopyStop> copy(RecordBatch batch, long sourceEnd, Rules rules, long now) {
+        Optional<CopiedBatch> checked;
+        try {
+            checked = CopiedBatch.check(batch);
+        } catch (InvalidBatchException e) {
+            return Optional.of(Stops.badBatch(batch.baseOffset(), String.valueOf(e.getMessage())));
+        }
+        if (batch.nextOffset() <= end) {
+            return Optional.empty();
+        }
+        if (checked.isPresent() && batch.baseOffset() < end) {
+            return diverged(batch.baseOffset()); // compaction never moves the borders of a batch with records
+        }
+        boolean lacksRecords = batch.baseOffset() > fetchOffset || batch.recordCount() <= batch.lastOffsetDelta();
+        if (lacksRecords && mayMissTombstones(rules, now) && !acceptLoss(rules, now)) {
+            return Optional.of(Stops.behindCompaction(
+                    end,
+                    Math.max(sourceEnd, batch.nextOffset()),
+                    rules.tombstoneMillis().orElseThrow()));
+        }
+        writeEpoch(Math.max(CopyNote.NO_EPOCH, batch.leaderEpoch()));
+        skipTo(checked.isPresent() ? batch.baseOffset() : batch.nextOffset());
+        checked.ifPresent(copied -> steps.add(new CopyStep.Append(copied)));
+        hasRecords |= checked.isPresent();
+        lastEpoch = note.epoch();
+        end = batch.nextOffset();
+        fetchOffset = Math.max(fetchOffset, end);
+        return Optional.empty();
+    }
+
+    private boolean mayMissTombstones(Rules rules, long now) {
+        long least = note.stage() == CopyNote.Stage.FIRST_PASS ? SHORTEST_FIRST_PASS.toMillis() : 0;
+        return start < end
+                && hasRecords
+                && rules.tombstoneMillis().isPresent()
+                && now - completeness.since()
+                        > Math.max(least, rules.tombstoneMillis().getAsLong());
+    }
+
+    /** The open transactions are known only for the log's end when the planner started. A stopped copy is still at that end. */
+    private boolean acceptLoss(Rules rules, long now) {
+        if (end >= rules.acceptedBelow() || end != first.end() || first.hasOpenTransaction()) {
+            return false;
+        }
+        completeness.restart(now);
+        write(CopyNote.Stage.FIRST_PASS, note.epoch(), false);
+        return true;
+    }
+
+    private boolean isNoteDue(Rules rules) {
+        return rules.tombstoneMillis().isPresent()
+                && completeness.since() - note.completeAt()
+                        > Math.max(
+                                SHORTEST_NOTE_INTERVAL.toMillis(),
+                                rules.tombstoneMillis().getAsLong() / 4);
+    }
+
+    /** The note stands before the hole: the offsets of a gap may belong to the later epoch. */
+    private void writeEpoch(int epoch) {
+        if (!isNoted || epoch != note.epoch()) {
+            write(note.stage(), epoch, false);
+        }
+    }
+
+    private void write(CopyNote.Stage stage, int epoch, boolean dropsTransactions) {
+        note = new CopyNote(stage, epoch, completeness.since(), dropsTransactions);
+        isNoted = true;
+        steps.add(new CopyStep.Note(note));
+    }
+
+    private void skipTo(long offset) {
+        if (offset <= end) {
+            return;
+        }
+        if (!steps.isEmpty() && steps.getLast() instanceof CopyStep.SkipTo) {
+            steps.removeLast();
+        }
+        steps.add(new CopyStep.SkipTo(offset));
+        end = offset;
+    }
+
+    private void followStart(long sourceStart) {
+        long next = Math.min(sourceStart, end);
+        if (next > start) {
+            steps.add(new CopyStep.StartAt(next));
+            start = next;
+        }
+    }
+}

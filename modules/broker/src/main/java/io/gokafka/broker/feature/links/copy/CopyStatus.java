@@ -1,0 +1,115 @@
+package io.gokafka.broker.feature.links.copy;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.partition.CopyHistory;
+import io.gokafka.broker.partition.Partition;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * What the leader of one copy has seen lately, and when the leader tries again after a failure.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class CopyStatus {
+    private static final long FIRST_PAUSE = Duration.ofMillis(50).toNanos();
+
+    /** The source is between two leaders, or this cluster is busy. Copying must go on soon after that ends. */
+    private static final long LONGEST_PAUSE = Duration.ofSeconds(1).toNanos();
+
+    /** After a "no" of the source, and on a full disk. */
+    private static final long LONGEST_PAUSE_AFTER_REFUSAL =
+            Duration.ofSeconds(5).toNanos();
+
+    private record Seen(long start, long end, long askedAt) {}
+
+    private final LongSupplier nanos;
+    private Optional<Seen> source = Optional.empty();
+    private Optional<CopyStop> stop = Optional.empty();
+    private Optional<String> error = Optional.empty();
+    private long copiedBytes;
+    private long pause;
+    private long failedAt;
+
+    /** @param nanos a steady clock */
+    CopyStatus(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /** The source had these offsets when it was asked, by the steady clock. */
+    synchronized void saw(long start, long end, long askedAt) {
+        source = Optional.of(new Seen(start, end, askedAt));
+    }
+
+    synchronized void succeeded(long bytes) {
+        copiedBytes += bytes;
+        error = Optional.empty();
+        pause = 0;
+    }
+
+    synchronized void failed(Throwable why) {
+        boolean lasts = why instanceof SourceException.Refused
+                || why instanceof RequestException
+                || why instanceof ConfigException;
+        error = Optional.of(why.getMessage() == null ? why.toString() : why.getMessage());
+        pause = Math.clamp(2 * pause, FIRST_PAUSE, lasts ? LONGEST_PAUSE_AFTER_REFUSAL : LONGEST_PAUSE);
+        failedAt = nanos.getAsLong();
+    }
+
+    /** A failure that takes back the stop. */
+    synchronized void resumeAfter(Throwable why) {
+        stop = Optional.empty();
+        failed(why);
+    }
+
+    synchronized void stopped(CopyStop why) {
+        stop = Optional.of(why);
+        error = Optional.empty();
+        if (why.kind() == CopyStop.Kind.SOURCE_LOST_RECORDS || why.kind() == CopyStop.Kind.SOURCE_RECREATED) {
+            source = Optional.empty(); // equal ends would mean nothing
+        }
+    }
+
+    /** An operator has asked for another attempt. */
+    synchronized void resumed() {
+        stop = Optional.empty();
+        pause = 0;
+    }
+
+    synchronized boolean isStopped() {
+        return stop.isPresent();
+    }
+
+    /** Whether the pause after the last failure lasts. */
+    synchronized boolean isBackingOff() {
+        return pause > 0 && nanos.getAsLong() - failedAt < pause;
+    }
+
+    CopyProgress progress(PartitionKey key, Partition partition) {
+        long start = partition.reader().logStartOffset();
+        long end = partition.reader().highWatermark();
+        // Read after the end: a transaction that is open below that end must be seen.
+        boolean hasOpenTransaction = partition.copy().hasOpenTransaction();
+        Optional<CopyHistory.Seal> promotion = partition.copy().promotion();
+        synchronized (this) {
+            long now = nanos.getAsLong();
+            boolean isCopy = promotion.isEmpty();
+            return new CopyProgress(
+                    key.topic(),
+                    key.partition(),
+                    start,
+                    end,
+                    source.map(seen -> new CopyProgress.SourceOffsets(
+                            seen.start(), seen.end(), Duration.ofNanos(now - seen.askedAt()))),
+                    isCopy && hasOpenTransaction,
+                    promotion,
+                    copiedBytes,
+                    stop.filter(_ -> isCopy).map(why -> Stops.withChoice(why, hasOpenTransaction)),
+                    error.filter(_ -> isCopy));
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.gokafka.broker.feature.links.copy;
+
+import io.gokafka.broker.partition.CopiedBatch;
+import io.gokafka.broker.partition.CopyNote;
+import io.gokafka.broker.partition.CopySession;
+
+/** One change to the log of a copy. */
+sealed interface CopyStep {
+    /** Makes the change. */
+    void applyTo(CopySession session) throws InterruptedException;
+
+    /** The bytes of the source that the step holds. */
+    default int bytes() {
+        return 0;
+    }
+
+    /** Appends a batch of the source. */
+    record Append(CopiedBatch batch) implements CopyStep {
+        @Override
+        public void applyTo(CopySession session) {
+            session.append(batch);
+        }
+
+        @Override
+        public int bytes() {
+            return batch.sizeInBytes();
+        }
+    }
+
+    /** Fills the log with holes up to an offset. */
+    record SkipTo(long offset) implements CopyStep {
+        @Override
+        public void applyTo(CopySession session) {
+            session.skipTo(offset);
+        }
+    }
+
+    /** Writes a note. */
+    record Note(CopyNote note) implements CopyStep {
+        @Override
+        public void applyTo(CopySession session) throws InterruptedException {
+            session.note(note);
+        }
+    }
+
+    /** Moves the log's start. */
+    record StartAt(long offset) implements CopyStep {
+        @Override
+        public void applyTo(CopySession session) throws InterruptedException {
+            session.startAt(offset);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.gokafka.broker.feature.links.copy;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatches;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.source.Fetched;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.source.SourceLogs;
+import io.gokafka.api.source.SourceReader;
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.broker.metadata.LinkSource;
+import io.gokafka.broker.partition.Partition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Reads a part of a copy and of its source, and has both compared. One comparison runs at a time, to bound the memory.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class CopyVerifier {
+    private static final int READ_BYTES = 4 << 20;
+    private static final Duration FETCH_WAIT = Duration.ofMillis(100);
+
+    /** A step ends after this time, when it has compared something. */
+    private static final Duration STEP = Duration.ofSeconds(1);
+
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final CopyServices services;
+    private final Semaphore turn = new Semaphore(1, true);
+
+    CopyVerifier(CopyServices services) {
+        this.services = services;
+    }
+
+    /** See {@link PartitionCopies#verify}. */
+    CopyComparison verify(Partition partition, LinkSource link, UUID sourceTopic, long fromOffset)
+            throws InterruptedException {
+        if (!turn.tryAcquire(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
+            throw new RequestException(ErrorCode.OVERLOADED, "this broker verifies other partitions; try again");
+        }
+        try (Source source = services.sources().apply(link);
+                SourceReader reader = source.logs().openReader()) {
+            return new Step(partition, reader, sourceTopic, fromOffset).run();
+        } catch (SourceException | ConfigException e) {
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE, partition.name() + " cannot be read at the source: " + e.getMessage());
+        } finally {
+            turn.release();
+        }
+    }
+
+    private final class Step {
+        private final Partition partition;
+        private final SourceReader reader;
+        private final UUID sourceTopic;
+        private final BatchComparison comparison;
+
+        /** Read before the source is asked, so the source has had all offsets below. */
+        private final long end;
+
+        private long offset;
+
+        Step(Partition partition, SourceReader reader, UUID sourceTopic, long fromOffset) {
+            this.partition = partition;
+            this.reader = reader;
+            this.sourceTopic = sourceTopic;
+            this.comparison =
+                    new BatchComparison(partition.config().cleanup().compacts(), partition.copy()::compactedTo);
+            this.end = partition.copy().copiedEnd();
+            this.offset = Math.max(fromOffset, partition.reader().logStartOffset());
+        }
+
+        CopyComparison run() {
+            long began = services.nanos().getAsLong();
+            long first = offset;
+            while (offset < end && !comparison.hasDifference()) {
+                long passed = services.nanos().getAsLong() - began;
+                if (offset > first && passed > STEP.toNanos()) {
+                    break;
+                }
+                if (passed > PATIENCE.toNanos()) {
+                    throw new SourceException.NoAnswer("no records came for offset " + offset);
+                }
+                SourceReader.Position position = new SourceReader.Position(sourceTopic, offset, SourceLogs.NO_EPOCH);
+                Fetched answer = reader.fetch(Map.of(partition.name(), position), READ_BYTES, FETCH_WAIT)
+                        .get(partition.name());
+                if (answer != null) {
+                    take(answer);
+                }
+            }
+            return comparison.result(Math.min(offset, end), offset >= end);
+        }
+
+        private void take(Fetched answer) {
+            switch (answer) {
+                case Fetched.Batches read -> compare(read);
+                case Fetched.BeforeStart(long start) -> offset = Math.max(offset, start);
+                case Fetched.Diverged(long sourceEnd) -> endsEarlier(sourceEnd);
+                case Fetched.Recreated _ -> comparison.differ("the source's topic was deleted and created again");
+                case Fetched.Unreadable(long at, String why) ->
+                    comparison.differ("the source's batch at offset " + at + " cannot be read: " + why);
+                case Fetched.Failed(SourceException failure) -> throw failure;
+            }
+        }
+
+        private void endsEarlier(long sourceEnd) {
+            comparison.differ("the source ends at offset " + sourceEnd + ", and the copy at " + end);
+        }
+
+        private void compare(Fetched.Batches read) {
+            if (read.batches().isEmpty()) {
+                if (read.end() <= offset) {
+                    endsEarlier(read.end());
+                }
+                return;
+            }
+            long to = Math.min(end, read.batches().getLast().nextOffset());
+            Iterator<RecordBatch> theirs = read.batches().stream()
+                    .filter(batch -> batch.baseOffset() < to)
+                    .iterator();
+            try {
+                comparison.compare(batchesHere(offset, to), theirs, offset);
+                offset = Math.max(offset, to);
+            } catch (RequestException e) {
+                long start = partition.reader().logStartOffset();
+                if (e.code() != ErrorCode.OFFSET_OUT_OF_RANGE || start <= offset) {
+                    throw e;
+                }
+                offset = start; // the records were deleted meanwhile
+            }
+        }
+
+        /** Read piece by piece: the source may have compacted much of what the copy still has. */
+        private Iterator<RecordBatch> batchesHere(long from, long to) {
+            return Stream.iterate(
+                            readHere(from, to),
+                            piece -> !piece.isEmpty(),
+                            piece -> readHere(piece.getLast().nextOffset(), to))
+                    .flatMap(List::stream)
+                    .iterator();
+        }
+
+        private List<RecordBatch> readHere(long from, long to) {
+            List<RecordBatch> piece = new ArrayList<>();
+            if (from < to) {
+                try (LogSlice slice = partition.reader().read(from, READ_BYTES)) {
+                    RecordBatches.in(slice.toBuffer()).forEach(piece::add);
+                }
+            }
+            piece.removeIf(batch -> batch.baseOffset() >= to);
+            return piece;
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package io.gokafka.broker.feature.links.copy;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.source.SourceReader;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.CopyState;
+import io.gokafka.broker.metadata.LinkSource;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches for all partitions of one link that this broker leads, on one virtual thread. The source's reader shares its requests among the
+ * partitions of each source broker. The next fetch is under way while the last answers are written.
+ *
+ * <p>Threading: safe for use by several threads. The thread is never interrupted, as it reads logs.
+ */
+final class LinkCopier {
+    private static final System.Logger LOG = System.getLogger(LinkCopier.class.getName());
+    private static final Duration IDLE_WAIT = Duration.ofMillis(250);
+
+    private static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
+
+    /** While a partition is left out, a long poll would keep that partition waiting. A promotion wants fresh ends too. */
+    private static final Duration BUSY_WAIT = Duration.ofMillis(25);
+
+    /**
+     * What to copy.
+     *
+     * @param partitions each partition's copier with its topic; none while the link is paused
+     * @param bytesPerSecond this broker's share of the link's limit; 0 for no limit
+     * @param links how many links copy on this broker
+     */
+    record Work(LinkSource source, Map<PartitionCopier, CopySet> partitions, double bytesPerSecond, int links) {}
+
+    private record Connection(LinkSource of, Source source, SourceReader reader) {}
+
+    private final CopyServices services;
+    private final Semaphore signal = new Semaphore(0);
+    private final Thread thread;
+    private final CopyRate rate;
+    private volatile @Nullable Work work;
+    private volatile boolean isClosed;
+    private @Nullable Connection connection;
+    private Set<PartitionCopier> active = Set.of();
+
+    LinkCopier(String name, CopyServices services) {
+        this.services = services;
+        this.rate = new CopyRate(services.nanos().getAsLong());
+        this.thread = Thread.ofVirtual().name("link-" + name).unstarted(this::run);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    void assign(Work next) {
+        work = next;
+        wake();
+    }
+
+    void wake() {
+        signal.release();
+    }
+
+    /** Ends the thread after its present fetch; does not wait for that. */
+    void close() {
+        isClosed = true;
+        wake();
+    }
+
+    /** Waits for the end of the thread. */
+    void join(Duration atMost) throws InterruptedException {
+        thread.join(atMost);
+    }
+
+    private void run() {
+        try {
+            while (!isClosed) {
+                signal.drainPermits();
+                Work now = work;
+                long pause = now == null ? IDLE_WAIT.toNanos() : attempt(now);
+                if (pause > 0 && !isClosed) {
+                    signal.tryAcquire(pause, TimeUnit.NANOSECONDS);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            active.forEach(PartitionCopier::end);
+            disconnect();
+        }
+    }
+
+    /** Returns the nanoseconds to wait. */
+    private long attempt(Work now) {
+        try {
+            return round(now);
+        } catch (SourceException | ConfigException e) {
+            active.forEach(copier -> copier.status().failed(e));
+        } catch (RuntimeException defect) {
+            LOG.log(Level.WARNING, thread.getName() + " failed and will try again", defect);
+            active.forEach(PartitionCopier::end);
+            active.forEach(copier -> copier.status().failed(defect));
+        }
+        disconnect();
+        return IDLE_WAIT.toNanos();
+    }
+
+    private long round(Work now) {
+        active.stream().filter(copier -> !now.partitions().containsKey(copier)).forEach(PartitionCopier::end);
+        active = now.partitions().keySet();
+        if (active.isEmpty()) {
+            disconnect();
+            return UNTIL_WOKEN.toNanos();
+        }
+        long throttled = rate.waitNanos(now.bytesPerSecond(), services.nanos().getAsLong());
+        if (throttled > 0) {
+            return throttled;
+        }
+        return services.memory().hasRoom() ? fetch(now) : BUSY_WAIT.toNanos();
+    }
+
+    private long fetch(Work now) {
+        Map<TopicPartition, SourceReader.Position> positions = new LinkedHashMap<>();
+        Map<TopicPartition, PartitionCopier> asking = new HashMap<>();
+        boolean hurries = false;
+        for (Map.Entry<PartitionCopier, CopySet> each : now.partitions().entrySet()) {
+            PartitionCopier copier = each.getKey();
+            Optional<SourceReader.Position> position = wanted(copier, each.getValue());
+            position.ifPresent(at -> {
+                positions.put(copier.partition().name(), at);
+                asking.put(copier.partition().name(), copier);
+            });
+            hurries |= position.isEmpty() ? copier.isBusy() : each.getValue().state() != CopyState.COPYING;
+        }
+        Duration wait = hurries ? BUSY_WAIT : IDLE_WAIT;
+        if (positions.isEmpty()) {
+            return wait.toNanos();
+        }
+        int maxBytes = rate.fetchBytes(services.memory().fetchBytes(now.links()));
+        reader(now.source()).fetch(positions, maxBytes, wait).forEach((name, answer) -> {
+            PartitionCopier copier = asking.get(name);
+            if (copier != null) {
+                rate.fetched(copier.take(answer));
+            }
+        });
+        return 0;
+    }
+
+    /** A replica that has just been closed, or has failed, must not hold up the other partitions. */
+    private static Optional<SourceReader.Position> wanted(PartitionCopier copier, CopySet copy) {
+        try {
+            return copier.wanted(copy);
+        } catch (StorageException | IllegalStateException e) {
+            copier.end();
+            copier.status().failed(e);
+            return Optional.empty();
+        }
+    }
+
+    private SourceReader reader(LinkSource wanted) {
+        if (connection == null || !connection.of().equals(wanted)) {
+            disconnect();
+            Source source = services.sources().apply(wanted);
+            try {
+                connection = new Connection(wanted, source, source.logs().openReader());
+            } catch (RuntimeException e) {
+                source.close();
+                throw e;
+            }
+        }
+        return connection.reader();
+    }
+
+    private void disconnect() {
+        Connection open = connection;
+        connection = null;
+        if (open != null) {
+            open.reader().close();
+            open.source().close();
+        }
+    }
+}

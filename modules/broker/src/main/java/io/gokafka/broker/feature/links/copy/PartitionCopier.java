@@ -1,0 +1,182 @@
+package io.gokafka.broker.feature.links.copy;
+
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.source.Fetched;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.source.SourceReader;
+import io.gokafka.api.source.SourceTopics;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.topic.TopicConfig;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies one partition while this broker leads it: says what to fetch, has the answers planned, and queues the steps. After any failure the
+ * copier starts again from the log's end.
+ *
+ * <p>Threading: for the thread of its {@link LinkCopier}. {@link #status} and {@link #partition} are for any thread.
+ */
+final class PartitionCopier implements StepQueue.Listener {
+    private static final System.Logger LOG = System.getLogger(PartitionCopier.class.getName());
+
+    private record Attempt(CopyPlanner planner, StepQueue queue) {}
+
+    private record Asked(long millis, long nanos) {}
+
+    private final Partition partition;
+    private final CopyServices services;
+    private final Runnable wake;
+    private final CopyStatus status;
+    private @Nullable Attempt attempt;
+
+    /** When the open question was first put. The reader may give the answer in a later call. */
+    private @Nullable Asked asked;
+
+    private int resumes;
+    private long acceptedBelow;
+
+    /** @param wake is run when memory was freed */
+    PartitionCopier(Partition partition, CopyServices services, Runnable wake) {
+        this.partition = partition;
+        this.services = services;
+        this.wake = wake;
+        this.status = new CopyStatus(services.nanos());
+    }
+
+    Partition partition() {
+        return partition;
+    }
+
+    CopyStatus status() {
+        return status;
+    }
+
+    /** What to fetch now; empty while the partition is stopped, backs off, or has enough to write. */
+    Optional<SourceReader.Position> wanted(CopySet copy) {
+        obey(copy);
+        if (status.isStopped() || status.isBackingOff()) {
+            return Optional.empty();
+        }
+        if (attempt == null || !attempt.queue().isOpen()) {
+            begin();
+        }
+        if (attempt == null || status.isStopped() || attempt.queue().isFull()) {
+            return Optional.empty();
+        }
+        if (asked == null) {
+            asked = new Asked(services.clock().millis(), services.nanos().getAsLong());
+        }
+        return Optional.of(attempt.planner().position(copy.sourceTopic().orElse(SourceTopics.NO_ID)));
+    }
+
+    /** Whether the partition will want to fetch in a moment, although it does not now. */
+    boolean isBusy() {
+        return !status.isStopped() && !status.isBackingOff();
+    }
+
+    private void obey(CopySet copy) {
+        long accepted = copy.acceptedGaps().getOrDefault(partition.name().partition(), 0L);
+        if (copy.resumes() != resumes || accepted != acceptedBelow) {
+            resumes = copy.resumes();
+            acceptedBelow = accepted;
+            if (status.isStopped()) {
+                end();
+            }
+            status.resumed();
+        }
+    }
+
+    private void begin() {
+        end();
+        if (partition.replica().lacksProposeAt()) {
+            stop(Stops.unsupported());
+            return;
+        }
+        partition.copy().begin().ifPresent(session -> {
+            CopyPlanner.Log log = new CopyPlanner.Log(
+                    session.history(),
+                    partition.reader().logStartOffset(),
+                    session.firstOffset(),
+                    partition.copy().hasOpenTransaction());
+            CopyPlanner planner = new CopyPlanner(log, services.clock().millis());
+            attempt = new Attempt(planner, new StepQueue(session, services.memory(), this));
+            planner.storedStop().ifPresent(this::stop);
+        });
+    }
+
+    /** Takes the answer to what was last {@linkplain #wanted wanted}. Returns the bytes of the answer's batches. */
+    long take(Fetched answer) {
+        Attempt current = attempt;
+        Asked question = asked;
+        asked = null;
+        if (current == null || question == null || !current.queue().isOpen()) {
+            return 0;
+        }
+        if (answer instanceof Fetched.Failed(SourceException failure)) {
+            status.failed(failure);
+            return 0;
+        }
+        Fetched own = answer instanceof Fetched.Batches read
+                ? new Fetched.Batches(CopyMemory.detached(read.batches()), read.start(), read.stableEnd(), read.end())
+                : answer;
+        CopyPlanner.Plan plan = current.planner()
+                .plan(own, rules(), question.millis(), services.clock().millis());
+        plan.stop().ifPresent(this::stop);
+        long bytes = 0;
+        if (own instanceof Fetched.Batches read) {
+            bytes = read.batches().stream().mapToLong(RecordBatch::sizeInBytes).sum();
+            if (plan.stop()
+                    .filter(why -> why.kind() == CopyStop.Kind.SOURCE_LOST_RECORDS)
+                    .isEmpty()) {
+                status.saw(read.start(), read.end(), question.nanos());
+            }
+            if (plan.steps().isEmpty() && read.end() <= partition.reader().highWatermark()) {
+                status.succeeded(0);
+            }
+        }
+        current.queue().add(plan.steps());
+        return bytes;
+    }
+
+    private CopyPlanner.Rules rules() {
+        TopicConfig config = partition.config();
+        return new CopyPlanner.Rules(
+                config.cleanup().compacts()
+                        ? OptionalLong.of(config.compaction().tombstoneMillis())
+                        : OptionalLong.empty(),
+                acceptedBelow);
+    }
+
+    private void stop(CopyStop why) {
+        status.stopped(why);
+        LOG.log(Level.WARNING, "{0} is not copied any more: {1}", partition.name(), why.message());
+    }
+
+    /** Drops what is not proposed yet. A later {@link #wanted} starts from the log's end. */
+    void end() {
+        if (attempt != null) {
+            attempt.queue().close();
+        }
+        attempt = null;
+        asked = null;
+    }
+
+    @Override
+    public void committed(long bytes) {
+        status.succeeded(bytes);
+    }
+
+    /** The steps before a stop may be the ones that failed. The next attempt writes them, and comes to the stop again. */
+    @Override
+    public void failed(Throwable why) {
+        status.resumeAfter(why);
+    }
+
+    @Override
+    public void freed() {
+        wake.run();
+    }
+}

@@ -1,0 +1,39 @@
+package io.gokafka.broker.feature.links.copy;
+
+import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.partition.Partition;
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Promotes partitions, each on a virtual thread of its own, so that many partitions take the time of one.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class Promotions {
+    private static final System.Logger LOG = System.getLogger(Promotions.class.getName());
+
+    private final Set<Partition> underWay = ConcurrentHashMap.newKeySet();
+
+    /** Begins to promote a partition that this broker leads, unless that is under way. The caller asks again while the partition is read-only. */
+    void promote(Partition partition, CopyStatus status) {
+        if (underWay.add(partition)) {
+            Thread.ofVirtual().name("promote-" + partition.name()).start(() -> run(partition, status));
+        }
+    }
+
+    private void run(Partition partition, CopyStatus status) {
+        try {
+            if (partition.copy().promote()) {
+                LOG.log(Level.DEBUG, "{0} is promoted", partition.name());
+            }
+        } catch (ConsensusException | RequestException | StorageException | InterruptedException e) {
+            status.failed(e);
+        } finally {
+            underWay.remove(partition);
+        }
+    }
+}

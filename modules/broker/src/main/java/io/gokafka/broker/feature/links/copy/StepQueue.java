@@ -1,0 +1,142 @@
+package io.gokafka.broker.feature.links.copy;
+
+import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.partition.CopySession;
+import java.lang.System.Logger.Level;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the steps of one {@link CopySession} in their order, on a virtual thread that runs while there are steps. So a partition that cannot
+ * append holds up neither the link's fetches nor other partitions. Batches do not wait for the commit of the batches before them.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class StepQueue {
+    private static final System.Logger LOG = System.getLogger(StepQueue.class.getName());
+
+    /** The objects of a step and of its proposal. */
+    private static final int BYTES_OF_A_STEP = 400;
+
+    /** Is told what became of the steps. Called on any thread; must not block. */
+    interface Listener {
+        /** Steps with so many bytes of the source are committed. */
+        void committed(long bytes);
+
+        /** A step has failed, and the session is closed. Called at most once. */
+        void failed(Throwable why);
+
+        /** The queue holds less memory than before. */
+        void freed();
+    }
+
+    private final CopySession session;
+    private final CopyMemory memory;
+    private final Listener listener;
+    private final Deque<List<CopyStep>> waiting = new ArrayDeque<>();
+    private final AtomicLong held = new AtomicLong();
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
+    private boolean isRunning;
+
+    StepQueue(CopySession session, CopyMemory memory, Listener listener) {
+        this.session = session;
+        this.memory = memory;
+        this.listener = listener;
+    }
+
+    /** Whether more steps can succeed. */
+    boolean isOpen() {
+        return session.isOpen();
+    }
+
+    boolean isFull() {
+        return held.get() >= memory.partitionBytes();
+    }
+
+    /** Whether all steps are committed or have failed. */
+    boolean isEmpty() {
+        return held.get() == 0;
+    }
+
+    void add(List<CopyStep> steps) {
+        if (steps.isEmpty()) {
+            return;
+        }
+        long size = sizeOf(steps);
+        held.addAndGet(size);
+        memory.take(size);
+        if (enqueue(steps)) {
+            Thread.ofVirtual().name("link-writer").start(this::run);
+        }
+    }
+
+    /** Returns whether a thread has to be started. */
+    private synchronized boolean enqueue(List<CopyStep> steps) {
+        waiting.addLast(steps);
+        boolean wasRunning = isRunning;
+        isRunning = true;
+        return !wasRunning;
+    }
+
+    private synchronized Optional<List<CopyStep>> next() {
+        isRunning = !waiting.isEmpty();
+        return Optional.ofNullable(waiting.pollFirst());
+    }
+
+    private void run() {
+        for (Optional<List<CopyStep>> steps = next(); steps.isPresent(); steps = next()) {
+            long size = sizeOf(steps.get());
+            long bytes = bytesOf(steps.get());
+            var _ = apply(steps.get()).whenComplete((_, fault) -> settle(size, bytes, fault));
+        }
+    }
+
+    private CompletableFuture<Void> apply(List<CopyStep> steps) {
+        try {
+            for (CopyStep step : steps) {
+                step.applyTo(session);
+            }
+            return session.committed();
+        } catch (ConsensusException | RequestException | InterruptedException e) {
+            return CompletableFuture.failedFuture(e);
+        } catch (RuntimeException defect) {
+            LOG.log(Level.WARNING, "a link could not append to a copy, and will try again", defect);
+            return CompletableFuture.failedFuture(defect);
+        }
+    }
+
+    private void settle(long size, long bytes, @Nullable Throwable fault) {
+        if (fault == null) {
+            listener.committed(bytes);
+        } else if (hasEnded.compareAndSet(false, true)) {
+            session.close();
+            listener.failed(
+                    fault instanceof CompletionException && fault.getCause() != null ? fault.getCause() : fault);
+        }
+        held.addAndGet(-size);
+        memory.giveBack(size);
+        listener.freed();
+    }
+
+    /** Drops the steps that were not proposed yet. */
+    void close() {
+        hasEnded.set(true);
+        session.close();
+    }
+
+    private static long bytesOf(List<CopyStep> steps) {
+        return steps.stream().mapToLong(CopyStep::bytes).sum();
+    }
+
+    private static long sizeOf(List<CopyStep> steps) {
+        return bytesOf(steps) + (long) BYTES_OF_A_STEP * steps.size();
+    }
+}
