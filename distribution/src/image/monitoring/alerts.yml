@@ -41,6 +41,24 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The replicas of a dead broker cannot be made again. 'gokafka status' says why."
+      - alert: GokafkaLinkStopped
+        expr: max by (job, link) (gokafka_link_partitions_stopped) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Link {{ $labels.link }} has stopped copying partitions. 'gokafka links status {{ $labels.link }}' says what to do."
+      - alert: GokafkaLinkFailing
+        expr: max by (job, link) (gokafka_link_problems) > 0 unless max by (job, link) (gokafka_link_partitions_stopped) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Link {{ $labels.link }} cannot copy everything. 'gokafka links status {{ $labels.link }}' says why."
+      - alert: GokafkaLinkFallsBehind
+        expr: max by (job, link) (gokafka_link_lag) > 10000 and max by (job, link) (deriv(gokafka_link_lag[10m])) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The lag of link {{ $labels.link }} keeps growing. Raise its rate, or check the network and the disks."
       - alert: GokafkaBrokerLeftDrained
         expr: max by (job) (gokafka_cluster_brokers_drained) > 0
         for: 4h

@@ -49,6 +49,21 @@ tests:
         exp_samples:
           - {labels: '{alertname="GokafkaBrokerLeftDrained",job="k"}', value: 1}
           - {labels: '{alertname="GokafkaRepairBlocked",job="k"}', value: 1}
+  - name: links in trouble
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_link_partitions_stopped{job="k",link="a"}', values: 1x45}
+      - {series: 'gokafka_link_problems{job="k",link="a"}', values: 1x45}
+      - {series: 'gokafka_link_problems{job="k",link="b"}', values: 1x45}
+      - {series: 'gokafka_link_lag{job="k",link="c"}', values: 20000+100x45}
+      - {series: 'gokafka_link_lag{job="k",link="d"}', values: 90000-100x45}
+    promql_expr_test:
+      - expr: count by (alertname, link) (ALERTS{alertstate="firing",link!=""})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="GokafkaLinkStopped",link="a"}', value: 1}
+          - {labels: '{alertname="GokafkaLinkFailing",link="b"}', value: 1}
+          - {labels: '{alertname="GokafkaLinkFallsBehind",link="c"}', value: 1}
   - name: a broker in trouble
     interval: 1m
     input_series:

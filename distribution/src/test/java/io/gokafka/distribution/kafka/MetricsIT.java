@@ -91,7 +91,7 @@ class MetricsIT {
                 Path.of("src/test/resources/alerts-test.yml").toAbsolutePath().toString());
     }
 
-    /** Those of the panels, and those of the rules without their thresholds. This cluster has no certificate. */
+    /** Those of the panels, and those of the rules without their thresholds. This cluster has no certificate and no link. */
     private static List<String> queries() throws Exception {
         List<String> all = new ArrayList<>();
         for (Map<String, Object> panel : JSONObjectUtils.getJSONObjectArray(
@@ -107,7 +107,7 @@ class MetricsIT {
                 .matcher(Files.readString(SHIPPED.resolve("alerts.yml")))
                 .results()
                 .map(rule -> rule.group(1))
-                .filter(query -> !query.contains("certificate"))
+                .filter(query -> !query.contains("certificate") && !query.contains("gokafka_link_"))
                 .forEach(all::add);
         assertTrue(all.size() > 30);
         return all;

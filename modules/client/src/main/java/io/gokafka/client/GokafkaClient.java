@@ -140,6 +140,11 @@ public final class GokafkaClient implements AutoCloseable {
         return new Balance(caller);
     }
 
+    /** Administration of links to other clusters. */
+    public Links links() {
+        return new Links(caller);
+    }
+
     /** Administration of brokers. */
     public Brokers brokers() {
         return new Brokers(caller);

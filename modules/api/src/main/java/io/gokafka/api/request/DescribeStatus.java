@@ -27,6 +27,7 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
      * @param moves the partitions that are being moved
      * @param attention what an operator should do something about, worst first, each in a sentence or two
      * @param balance the state of balance and repair; empty without a leader of the metadata, and until all brokers are upgraded
+     * @param links the links to other clusters; empty without a leader of the metadata
      */
     public record Result(
             String clusterId,
@@ -35,12 +36,14 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             DescribeUsage.Traffic rates,
             List<Move> moves,
             List<String> attention,
-            Optional<DescribeBalance.Result> balance)
+            Optional<DescribeBalance.Result> balance,
+            List<LinkSummary> links)
             implements Response {
         public Result {
             brokers = List.copyOf(brokers);
             moves = List.copyOf(moves);
             attention = List.copyOf(attention);
+            links = List.copyOf(links);
         }
 
         /** The bytes that all moves still have to copy. */
@@ -55,6 +58,18 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             return moves.stream()
                     .flatMapToLong(move -> move.secondsLeft().stream())
                     .max();
+        }
+
+        /** A status that says nothing of links. */
+        public Result(
+                String clusterId,
+                List<Broker> brokers,
+                Counts counts,
+                DescribeUsage.Traffic rates,
+                List<Move> moves,
+                List<String> attention,
+                Optional<DescribeBalance.Result> balance) {
+            this(clusterId, brokers, counts, rates, moves, attention, balance, List.of());
         }
 
         /** A status that says nothing of balance. */

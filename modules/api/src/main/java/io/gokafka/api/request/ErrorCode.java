@@ -143,7 +143,13 @@ public enum ErrorCode {
     /** There is no such user, or it has no such credential. */
     UNKNOWN_USER(false),
     /** A user of this name exists. */
-    USER_EXISTS(false);
+    USER_EXISTS(false),
+    /** There is no such link. */
+    UNKNOWN_LINK(false),
+    /** A link of this name exists. */
+    LINK_EXISTS(false),
+    /** The source of a link does not answer, refuses the link's user, or is another cluster than before. */
+    SOURCE_FAILED(false);
 
     private final boolean retriable;
 

@@ -293,8 +293,15 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link TopicDecisions#addPartitions}. */
     public CompletableFuture<CreatePartitions.Result> addPartitions(CreatePartitions request) {
-        return decide(
-                state -> Pins.add(state, request, TopicDecisions.addPartitions(state, request, consensus.reachable())));
+        return decide(state -> {
+            CopyDecisions.refuseChange(state.view(), request.topic(), "its partitions");
+            return Pins.add(state, request, TopicDecisions.addPartitions(state, request, consensus.reachable()));
+        });
+    }
+
+    /** See {@link CopyDecisions#grow}. */
+    public CompletableFuture<CreatePartitions.Result> growCopy(UUID topic, int total) {
+        return decide(state -> CopyDecisions.grow(state, topic, total, consensus.reachable()));
     }
 
     /** See {@link ConfigDecisions#alter}. */

@@ -3,6 +3,7 @@ package io.gokafka.broker.metadata;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.DescribeThrottles;
+import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;

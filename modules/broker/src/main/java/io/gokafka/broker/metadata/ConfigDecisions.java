@@ -17,8 +17,10 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What changes of a topic's settings come to: all of them, or none. Pure. */
 final class ConfigDecisions {
@@ -43,6 +45,10 @@ final class ConfigDecisions {
             }
         }
         TopicConfig.check(configs, state.level().includes(FeatureLevel.TOPIC_HINTS));
+        Stream.concat(configs.keySet().stream(), topic.configs().keySet().stream())
+                .filter(name -> TopicSetting.isFollowedByLinks(name)
+                        && !Objects.equals(configs.get(name), topic.configs().get(name)))
+                .forEach(name -> CopyDecisions.refuseChange(state.view(), topic.name(), "the setting " + name));
         boolean unchanged = request.validateOnly() || configs.equals(topic.configs());
         return decision(
                 unchanged ? List.of() : List.of(new TopicConfigured(topic.id(), configs)),

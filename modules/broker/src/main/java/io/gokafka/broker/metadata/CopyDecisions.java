@@ -1,5 +1,7 @@
 package io.gokafka.broker.metadata;
 
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
@@ -7,6 +9,7 @@ import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.state.Decision;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** What the kernel decides about the topics of links. Pure. */
@@ -30,5 +33,28 @@ final class CopyDecisions {
                 ? created
                 : ClusterDecisions.decision(
                         List.of(new CopySet(topic.id(), topic.name(), link, sourceTopic), topic), topic);
+    }
+
+    /** Gives a copy the partitions that its source has got, unless the copy's promotion is past cancelling. */
+    static Decision<CreatePartitions.Result> grow(ClusterState state, UUID id, int total, Set<BrokerId> reachable) {
+        return state.view()
+                .links()
+                .copy(id)
+                .filter(copy -> copy.state().isCopying())
+                .map(copy -> TopicDecisions.addPartitions(
+                        state, new CreatePartitions(copy.name(), total, List.of(), false), reachable))
+                .orElseGet(() -> Decision.unchanged(new CreatePartitions.Result()));
+    }
+
+    /** Refuses a client's change of something that a copy takes from its source. */
+    static void refuseChange(ClusterImage image, String topic, String what) {
+        if (image.topic(topic)
+                .filter(found -> image.links().isReadOnly(found.id()))
+                .isPresent()) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    "topic '" + topic + "' is a read-only copy, and takes " + what
+                            + " from its source: make the change at the source, or promote the topic first");
+        }
     }
 }

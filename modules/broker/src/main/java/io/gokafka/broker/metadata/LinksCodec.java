@@ -6,6 +6,7 @@ import static io.gokafka.broker.metadata.ClusterRecordCodec.writeConfigs;
 import static io.gokafka.broker.metadata.ClusterRecordCodec.writeUuid;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.request.LinkScope;
 import io.gokafka.broker.codec.StoredInput;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.ClusterRecord.LinkDeleted;

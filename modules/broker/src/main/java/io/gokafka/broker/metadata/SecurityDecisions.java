@@ -51,6 +51,16 @@ public final class SecurityDecisions {
                 new AlterAcls.Result(removed));
     }
 
+    /** Whether an ACL can be stored. */
+    public static boolean isAllowed(Acl acl) {
+        try {
+            check(acl);
+            return true;
+        } catch (RequestException e) {
+            return false;
+        }
+    }
+
     private static void check(Acl acl) {
         if (!acl.principal().startsWith(Acl.USER)) {
             throw invalid(

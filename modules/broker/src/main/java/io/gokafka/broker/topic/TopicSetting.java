@@ -119,6 +119,13 @@ public record TopicSetting(
                 : set;
     }
 
+    /** Whether a link keeps a setting of its copies equal to the source's. The settings about replicas belong to this cluster. */
+    public static boolean isFollowedByLinks(String name) {
+        return !name.equals("min.insync.replicas")
+                && !name.equals("unclean.leader.election.enable")
+                && TopicSettings.EFFECTIVE.stream().anyMatch(setting -> setting.name.equals(name));
+    }
+
     /** Whether its value is a list, separated by commas. */
     public boolean isList() {
         return type == DescribeConfig.Type.LIST;

@@ -9,6 +9,7 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.broker.config.ConfigReference.Section;
 import io.gokafka.broker.feature.balance.BalanceSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.transaction.TransactionSettings;
 import io.gokafka.broker.plugin.Plugins;
 import java.io.IOException;
@@ -147,6 +148,7 @@ class ConfigReferenceTest {
         sections.add(new Section("Consumer groups", GroupSettings.KEYS));
         sections.add(new Section("Transactions", TransactionSettings.KEYS));
         sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
+        sections.add(new Section("Links", LinksFeature.KEYS));
         sections.add(new Section(
                 "Transport `grpc`: the native API", plugins.transport("grpc").settings()));
         sections.add(new Section(

@@ -18,6 +18,7 @@ import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
@@ -42,6 +43,7 @@ import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.feature.balance.BalanceFeature;
 import io.gokafka.broker.feature.group.GroupFeature;
+import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
 import io.gokafka.broker.plugin.Plugins;
@@ -169,6 +171,15 @@ final class FeaturesTest {
         assertServesRecords();
         assertEquals(Optional.empty(), ask(new DescribeStatus()).balance());
         assertMissing(new DescribeBalance(false));
+    }
+
+    @Test
+    void aBrokerWithoutLinksServesRecordsAndItsStatus() {
+        start(without(LinksFeature.class));
+
+        assertServesRecords();
+        assertEquals(List.of(), ask(new DescribeStatus()).links());
+        assertMissing(new DescribeLinks(Optional.empty()));
     }
 
     @Test

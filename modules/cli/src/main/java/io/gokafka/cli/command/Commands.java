@@ -48,6 +48,16 @@ public final class Commands {
             new CommandSpec("brokers balance", "", "show, plan, start or pause balance and repair; pin partitions"),
             new CommandSpec("brokers drain", "ID", "move leadership off a broker for its maintenance, or end that"),
             new CommandSpec("brokers remove", "ID", "decommission a broker, or cancel that"),
+            new CommandSpec("links check", "", "show what a link would copy from another cluster, and what not"),
+            new CommandSpec("links create", "NAME", "copy another cluster's topics here, with the same offsets"),
+            new CommandSpec("links list", "", "list the links"),
+            new CommandSpec("links status", "NAME", "show a link's topics, lag, rate and time left"),
+            new CommandSpec("links verify", "NAME", "compare the offsets and checksums of copies with their source"),
+            new CommandSpec("links promote", "NAME", "make copies writable, once they have caught up"),
+            new CommandSpec("links pause", "NAME", "stop reading a link's source"),
+            new CommandSpec("links resume", "NAME", "end a pause, and let stopped partitions try again"),
+            new CommandSpec("links alter", "NAME", "change a link's rate, topics, addresses or credentials"),
+            new CommandSpec("links delete", "NAME", "delete a link"),
             new CommandSpec(
                     "secure init", "", "make a CA, certificates, an admin user, and configurations that use them"),
             new CommandSpec("secure renew", "", "make a new certificate for the brokers"),
@@ -116,6 +126,16 @@ public final class Commands {
             case "brokers balance" -> new BrokersBalanceCommand();
             case "brokers drain" -> new BrokersDrainCommand();
             case "brokers remove" -> new BrokersRemoveCommand();
+            case "links check" -> new LinksCheckCommand();
+            case "links create" -> new LinksCreateCommand();
+            case "links list" -> new LinksListCommand();
+            case "links status" -> new LinksStatusCommand();
+            case "links verify" -> new LinksVerifyCommand();
+            case "links promote" -> new LinksPromoteCommand();
+            case "links pause" -> new LinksPauseCommand();
+            case "links resume" -> new LinksResumeCommand();
+            case "links alter" -> new LinksAlterCommand();
+            case "links delete" -> new LinksDeleteCommand();
             case "secure init" -> new SecureInitCommand();
             case "secure renew" -> new SecureRenewCommand();
             case "secure certificate" -> new SecureCertificateCommand();

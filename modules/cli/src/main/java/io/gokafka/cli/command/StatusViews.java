@@ -39,8 +39,9 @@ final class StatusViews {
                         rate(status.rates().bytesIn()),
                         rate(status.rates().bytesOut()),
                         status.balance()
-                                .map(balance -> "Balance:    " + BalanceViews.summary(balance) + "\n")
-                                .orElse(""),
+                                        .map(balance -> "Balance:    " + BalanceViews.summary(balance) + "\n")
+                                        .orElse("")
+                                + LinkViews.statusLines(status.links()),
                         brokers(status.brokers()),
                         moves(status),
                         status.attention().isEmpty()
@@ -102,6 +103,9 @@ final class StatusViews {
                 .field("underReplicated", counts.underReplicated())
                 .field("groups", counts.groups());
         status.balance().ifPresent(balance -> BalanceViews.json(json.name("balance"), balance));
+        if (!status.links().isEmpty()) {
+            LinkViews.json(json.name("links"), status.links());
+        }
         rates(json, status.rates()).name("brokers").array();
         for (DescribeStatus.Broker broker : status.brokers()) {
             BrokerViews.fields(json.object(), broker.info());

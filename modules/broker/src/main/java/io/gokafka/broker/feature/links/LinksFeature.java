@@ -1,27 +1,39 @@
 package io.gokafka.broker.feature.links;
 
+import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.feature.links.control.LinkControl;
 import io.gokafka.broker.feature.links.copy.Copiers;
 import io.gokafka.broker.feature.links.source.LinkSources;
 import io.gokafka.broker.security.access.FeatureRules;
+import java.util.List;
 
 /** Links to other clusters. */
 public final class LinksFeature implements BrokerFeature {
+    /** The feature's settings. */
+    public static final List<ConfigKey<?>> KEYS = List.of(LinkControl.INTERVAL);
+
+    @Override
+    public List<ConfigKey<?>> settings() {
+        return KEYS;
+    }
+
     @Override
     public void addRules(FeatureRules rules) {
         LinkSources.addRules(rules);
+        LinkControl.addRules(rules);
     }
 
     @Override
     public Instance create(Settings settings, TopicDirectory topics) {
-        return LinksFeature::install;
+        return context -> install(context, settings);
     }
 
-    private static void install(FeatureContext context) {
+    private static void install(FeatureContext context, Settings settings) {
         LinkSources sources = LinkSources.install(context);
-        var _ = Copiers.install(context, sources::open);
+        LinkControl.install(context, settings, sources, Copiers.install(context, sources::open));
     }
 }

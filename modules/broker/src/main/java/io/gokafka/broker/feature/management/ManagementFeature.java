@@ -17,6 +17,7 @@ import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.GroupUsage;
+import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.management.console.Backend;
 import io.gokafka.broker.feature.management.console.ClusterRequests;
 import io.gokafka.broker.feature.management.console.Site;
@@ -105,6 +106,7 @@ public final class ManagementFeature implements BrokerFeature {
                             usage,
                             kernel.peers(),
                             context.find(BalanceReport.class).orElse(Optional::empty),
+                            context.find(LinksReport.class).orElse(List::of),
                             clock),
                     meters.isOn());
             context.addJob(surveyor.job());

@@ -96,7 +96,7 @@ public record Asker(RequestContext client, String kind, Authorizer authorizer, R
     }
 
     /** What a client without a login left among the users and rules would stay when security becomes required. */
-    <R extends Response> CompletableFuture<R> changeSecurity(Request<R> request) {
+    public <R extends Response> CompletableFuture<R> changeSecurity(Request<R> request) {
         Right right = Right.cluster(Operation.ALTER);
         if (authorizer.mode() != SecurityMode.OFF && authorizer.isUnchecked(client)) {
             throw refusal(

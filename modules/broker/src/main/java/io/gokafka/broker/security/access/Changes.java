@@ -5,6 +5,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterBalance;
 import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterReplicationFactor;
@@ -13,12 +14,16 @@ import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.AskForSourceSettings;
 import io.gokafka.api.request.CheckAccess;
+import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ContactBroker;
+import io.gokafka.api.request.CopyOffsets;
+import io.gokafka.api.request.CreateLink;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteGroup;
+import io.gokafka.api.request.DeleteLink;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DeleteTopic;
@@ -26,8 +31,10 @@ import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeCopies;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQuotas;
@@ -58,14 +65,18 @@ import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
+import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
+import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.ShareSourceSettings;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.api.request.VerifyCopy;
 import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Operation;
@@ -87,7 +98,7 @@ import java.util.stream.Stream;
  */
 public final class Changes {
     /** No name or value of more characters can be stored. */
-    private static final int LONGEST_TEXT = 65_535;
+    static final int LONGEST_TEXT = 65_535;
 
     private Changes() {}
 
@@ -148,6 +159,13 @@ public final class Changes {
                         + (r.partitions().isEmpty()
                                 ? ""
                                 : ", partitions " + cut(r.partitions().toString(), LONGEST_TEXT)));
+            case CheckLink r -> Stream.of(LinkChanges.of(r));
+            case CreateLink r -> Stream.of(LinkChanges.of(r));
+            case AlterLink r -> Stream.of(LinkChanges.of(r));
+            case ResumeLink r -> Stream.of(LinkChanges.of(r));
+            case PromoteTopics r -> Stream.of(LinkChanges.of(r));
+            case PauseLink r -> Stream.of(LinkChanges.link(r.name()));
+            case DeleteLink r -> Stream.of(LinkChanges.link(r.name()) + (r.deleteCopies() ? " with its copies" : ""));
             case JoinCluster r ->
                 Stream.of("broker " + r.id() + " at " + new TreeMap<>(r.endpoints())
                         + r.rack().map(" in rack "::concat).orElse(""));
@@ -165,6 +183,7 @@ public final class Changes {
             // The daily work of producers, consumers and brokers.
             case Produce _,
                     InitProducer _,
+                    CopyOffsets _,
                     JoinTransaction _,
                     EndTransaction _,
                     JoinGroup _,
@@ -184,7 +203,10 @@ public final class Changes {
                     DescribeConfig _,
                     DescribeFounding _,
                     DescribeGroup _,
+                    DescribeCopies _,
+                    DescribeLinks _,
                     DescribeLogs _,
+                    VerifyCopy _,
                     DescribeProducers _,
                     DescribeQuotas _,
                     DescribeReplicas _,
@@ -276,7 +298,7 @@ public final class Changes {
         return cut(partition.topic(), 255) + "-" + partition.partition();
     }
 
-    private static String cut(String text, int most) {
+    static String cut(String text, int most) {
         return text.length() <= most ? text : text.substring(0, most) + "...";
     }
 

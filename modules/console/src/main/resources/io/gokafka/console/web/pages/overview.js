@@ -3,6 +3,7 @@ import { html } from '../lib.js';
 import { useApi } from '../api.js';
 import { byteRate, bytes, clock, count, plural, span } from '../format.js';
 import { Chart, Figures, Loaded, Section, Title } from '../ui.js';
+import { Table } from '../table.js';
 import { BrokerTable, Moves } from './brokers.js';
 
 export function Overview() {
@@ -18,7 +19,19 @@ function Balance({ activity, left }) {
   return html`<p>${`Balance: ${activity}${work}${estimate}.`}</p>`;
 }
 
-function Cluster({ attention, balance, brokers, counts, history, moving, ...rest }) {
+function LinkTable({ links }) {
+  return html`<${Table} label="Links" rows=${links} columns=${[
+    ['Link', link => link.name],
+    ['State', link => (link.attention.length ? 'needs attention' : link.isPaused ? 'paused' : link.promoting ? 'promoting' : 'running')],
+    ['Read-only topics', link => count(link.copies), 'right'],
+    ['Promoted', link => count(link.promoted), 'right'],
+    ['Lag', link => count(link.lag), 'right'],
+    ['Rate', link => byteRate(link.bytesPerSecond), 'right'],
+    ['Time left', link => (link.secondsLeft > 0 ? span(link.secondsLeft) : ''), 'right'],
+  ]} />`;
+}
+
+function Cluster({ attention, balance, brokers, counts, history, links, moving, ...rest }) {
   const up = brokers.filter(broker => broker.info.alive).length;
   return html`
     ${attention.length ? html`
@@ -40,5 +53,6 @@ function Cluster({ attention, balance, brokers, counts, history, moving, ...rest
       <${Chart} title="Bytes out" points=${history.bytesOut} format=${byteRate} />
     </div>
     <${Section} title="Brokers"><${BrokerTable} brokers=${brokers} />${balance && html`<${Balance} ...${balance} />`}<//>
+    ${links?.length > 0 && html`<${Section} title="Links"><${LinkTable} links=${links} /><//>`}
     ${moving > 0 && html`<${Moves} ...${rest} />`}`;
 }

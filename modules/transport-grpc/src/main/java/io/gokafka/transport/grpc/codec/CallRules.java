@@ -1,13 +1,17 @@
 package io.gokafka.transport.grpc.codec;
 
 import io.gokafka.api.request.AlterBalance;
+import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterReplicationFactor;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.CheckAccess;
+import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ContactBroker;
+import io.gokafka.api.request.CopyOffsets;
+import io.gokafka.api.request.CreateLink;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeReplicas;
@@ -22,10 +26,14 @@ import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
+import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.PinPartitions;
+import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
+import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.VerifyCopy;
 import io.gokafka.api.request.WriteMarkers;
 import java.time.Duration;
 import java.util.Set;
@@ -34,6 +42,13 @@ import java.util.Set;
 final class CallRules {
     private static final Set<Class<?>> REPEATABLE = Set.of(
             AlterBalance.class,
+            AlterLink.class,
+            CheckLink.class,
+            CopyOffsets.class,
+            PauseLink.class,
+            PromoteTopics.class,
+            ResumeLink.class,
+            VerifyCopy.class,
             AlterLogLevels.class,
             AlterQuotas.class,
             AlterReplicationFactor.class,
@@ -75,6 +90,9 @@ final class CallRules {
         }
         if (request instanceof DescribeReplicas describe) {
             return usual.plus(describe.maxWait());
+        }
+        if (request instanceof CheckLink || request instanceof CreateLink || request instanceof AlterLink) {
+            return usual.multipliedBy(6); // the broker waits for the source
         }
         if (request instanceof RemoveBroker remove && !remove.cancel()) {
             return usual.multipliedBy(60); // the broker's replicas are copied to other brokers first

@@ -39,7 +39,7 @@ public final class ErrorCodes {
                     INVALID_TRANSACTION_TIMEOUT,
                     UNSUPPORTED_ASSIGNOR,
                     INVALID_REGULAR_EXPRESSION -> Status.Code.INVALID_ARGUMENT;
-            case TOPIC_EXISTS, USER_EXISTS, BROKER_ID_TAKEN -> Status.Code.ALREADY_EXISTS;
+            case TOPIC_EXISTS, USER_EXISTS, LINK_EXISTS, BROKER_ID_TAKEN -> Status.Code.ALREADY_EXISTS;
             case UNKNOWN_TOPIC,
                     UNKNOWN_PARTITION,
                     UNKNOWN_MEMBER,
@@ -48,6 +48,7 @@ public final class ErrorCodes {
                     UNKNOWN_TOPIC_ID,
                     UNKNOWN_PRODUCER,
                     UNKNOWN_USER,
+                    UNKNOWN_LINK,
                     UNKNOWN_TRANSACTIONAL_ID -> Status.Code.NOT_FOUND;
             case UNAUTHENTICATED, SESSION_ENDED -> Status.Code.UNAUTHENTICATED;
             case INTERNAL_TOPIC, TOPIC_DENIED, GROUP_DENIED, TRANSACTIONAL_ID_DENIED, CLUSTER_DENIED ->
@@ -55,6 +56,7 @@ public final class ErrorCodes {
             case NOT_LEADER,
                     NOT_COORDINATOR,
                     GROUP_NOT_EMPTY,
+                    SOURCE_FAILED,
                     CLUSTER_MISMATCH,
                     FENCED_TERM,
                     UNKNOWN_TERM,

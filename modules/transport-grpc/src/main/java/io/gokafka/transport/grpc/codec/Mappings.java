@@ -11,6 +11,7 @@ import io.gokafka.api.request.SyncGroup;
 import io.gokafka.transport.grpc.proto.BalanceGrpc;
 import io.gokafka.transport.grpc.proto.ClusterGrpc;
 import io.gokafka.transport.grpc.proto.GroupsGrpc;
+import io.gokafka.transport.grpc.proto.LinksGrpc;
 import io.gokafka.transport.grpc.proto.ListOffsetsRequest;
 import io.gokafka.transport.grpc.proto.ListOffsetsResponse;
 import io.gokafka.transport.grpc.proto.LogGrpc;
@@ -46,6 +47,7 @@ public final class Mappings {
             BalanceGrpc.getServiceDescriptor(),
             ClusterGrpc.getServiceDescriptor(),
             GroupsGrpc.getServiceDescriptor(),
+            LinksGrpc.getServiceDescriptor(),
             LogGrpc.getServiceDescriptor(),
             MonitoringGrpc.getServiceDescriptor(),
             SecurityGrpc.getServiceDescriptor(),

@@ -8,6 +8,7 @@ import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.LinkSummary;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
@@ -35,6 +36,7 @@ final class BrokerCalls {
             OptionalLong secondsLeftToMove,
             DescribeUsage.Traffic rates,
             Optional<DescribeBalance.Result> balance,
+            List<LinkSummary> links,
             List<DescribeStatus.Broker> brokers,
             Map<String, List<History.Point>> history) {}
 
@@ -53,6 +55,7 @@ final class BrokerCalls {
                 status.secondsLeftToMove(),
                 status.rates(),
                 status.balance(),
+                status.links(),
                 status.brokers(),
                 call.backend().surveyor().history().rates());
     }

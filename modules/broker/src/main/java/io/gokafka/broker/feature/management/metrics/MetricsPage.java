@@ -44,6 +44,7 @@ public record MetricsPage(
         if (survey.time() > 0) {
             cluster(survey, out);
             survey.status().balance().ifPresent(balance -> BalanceMetrics.writeTo(balance, out));
+            LinkMetrics.writeTo(survey.status().links(), out);
             topics(survey, whole, out);
         }
         ExporterMetrics exporter = new ExporterMetrics(out);

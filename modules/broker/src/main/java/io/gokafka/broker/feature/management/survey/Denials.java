@@ -52,7 +52,8 @@ public record Denials(Rights rights, RequestContext client) {
                         .filter(move -> !hidesTopic(move.partition().topic()))
                         .toList(),
                 attention(survey),
-                all.balance());
+                all.balance(),
+                all.links());
     }
 
     private List<String> attention(Survey survey) {

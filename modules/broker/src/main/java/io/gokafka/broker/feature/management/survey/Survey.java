@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.management.survey;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.LinkSummary;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,23 @@ public record Survey(
                 status.moves(),
                 Stream.concat(status.attention().stream(), balance.attention().stream())
                         .toList(),
-                Optional.of(balance));
+                Optional.of(balance),
+                status.links());
+        return new Survey(time, hasMetadataLeader, whole, topics, groups);
+    }
+
+    /** The same survey with the links, and with what needs attention there. */
+    Survey with(List<LinkSummary> links) {
+        DescribeStatus.Result whole = new DescribeStatus.Result(
+                status.clusterId(),
+                status.brokers(),
+                status.counts(),
+                status.rates(),
+                status.moves(),
+                Stream.concat(status.attention().stream(), links.stream().flatMap(link -> link.attention().stream()))
+                        .toList(),
+                status.balance(),
+                links);
         return new Survey(time, hasMetadataLeader, whole, topics, groups);
     }
 

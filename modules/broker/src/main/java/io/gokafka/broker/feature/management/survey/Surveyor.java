@@ -6,6 +6,7 @@ import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.contract.BalanceReport;
+import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
@@ -42,6 +43,7 @@ public final class Surveyor {
             LocalUsage usage,
             Peers peers,
             BalanceReport balance,
+            LinksReport links,
             InstantSource clock) {}
 
     private final Sources from;
@@ -106,7 +108,11 @@ public final class Surveyor {
         isOutdated = false;
         Readings readings = read();
         Survey tallied = Tally.of(readings, usageBefore, latest);
-        latest = from.balance().fetch().map(tallied::with).orElse(tallied);
+        latest = from.balance()
+                .fetch()
+                .map(tallied::with)
+                .orElse(tallied)
+                .with(from.links().fetch());
         usageBefore = readings.usage();
         history.add(latest);
         madeAt = System.nanoTime();

@@ -1,11 +1,11 @@
-package io.gokafka.broker.metadata;
+package io.gokafka.api.request;
 
 import java.util.List;
 
 /**
- * What a link copies. In a pattern, {@code *} stands for any characters.
+ * What a link copies. In a pattern, {@code *} stands for any characters. The source's internal topics are never copied.
  *
- * @param topics patterns of the topics
+ * @param topics patterns of the topics; 1 to 1,000
  * @param excludedTopics patterns of the topics that are left out
  * @param groups patterns of the consumer groups whose offsets are copied; empty for no group
  * @param replicationFactor of new copies; 0 for the brokers' default
@@ -21,5 +21,10 @@ public record LinkScope(
         topics = List.copyOf(topics);
         excludedTopics = List.copyOf(excludedTopics);
         groups = List.copyOf(groups);
+    }
+
+    /** These topics with the offsets of all groups, and without ACLs and quotas. */
+    public static LinkScope ofTopics(String... patterns) {
+        return new LinkScope(List.of(patterns), List.of(), List.of("*"), false, false, 0);
     }
 }

@@ -1,0 +1,52 @@
+package io.gokafka.api.request;
+
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Tells what a link would copy, and what it could not. Reads the source, and changes nothing. Fails with {@code SOURCE_FAILED} when the source
+ * does not answer, or refuses the login.
+ */
+public record CheckLink(SourceContact source, LinkScope scope) implements Request<CheckLink.Result> {
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
+    }
+
+    /**
+     * What would be copied.
+     *
+     * @param topics sorted by name
+     * @param groups how many groups have offsets in these topics
+     * @param acls how many ACLs would be copied
+     * @param quotas how many users, client ids and addresses would get quotas
+     * @param users those who have a password at the source and none here. No source tells its passwords
+     * @param notes what would be left out, each in a sentence or two
+     * @param obstacles why the link cannot be created, each in a sentence or two
+     */
+    public record Result(
+            String sourceClusterId,
+            List<Topic> topics,
+            int groups,
+            int acls,
+            int quotas,
+            List<String> users,
+            List<String> notes,
+            List<String> obstacles)
+            implements Response {
+        public Result {
+            topics = List.copyOf(topics);
+            users = List.copyOf(users);
+            notes = List.copyOf(notes);
+            obstacles = List.copyOf(obstacles);
+        }
+    }
+
+    /**
+     * A topic of the source.
+     *
+     * @param offsets between the starts and the ends of its partitions. A compacted topic has fewer records
+     * @param bytes of one replica of each partition; empty when the source does not tell
+     */
+    public record Topic(String name, int partitions, long offsets, OptionalLong bytes) {}
+}

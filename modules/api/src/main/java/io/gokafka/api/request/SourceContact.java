@@ -1,0 +1,24 @@
+package io.gokafka.api.request;
+
+import io.gokafka.api.HostPort;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * How brokers reach the source of a link. The settings hold secrets, so no answer has them, and {@link #toString()} shows only their names.
+ *
+ * @param addresses 1 to 100 brokers of the source, with their Kafka ports
+ * @param settings of Kafka's clients, for TLS and SASL; certificates and keys as PEM text. Empty for neither
+ */
+public record SourceContact(List<HostPort> addresses, Map<String, String> settings) {
+    public SourceContact {
+        addresses = List.copyOf(addresses);
+        settings = Map.copyOf(settings);
+    }
+
+    @Override
+    public String toString() {
+        return addresses + (settings.isEmpty() ? "" : " with the settings " + new TreeSet<>(settings.keySet()));
+    }
+}

@@ -1,0 +1,272 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.AlterLink;
+import io.gokafka.api.request.DeleteLink;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.PromoteTopics;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.SourceContact;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.ClusterRecord.LinkDeleted;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.metadata.ClusterRecord.TopicConfigured;
+import io.gokafka.broker.metadata.ClusterRecord.TopicDeleted;
+import io.gokafka.broker.metadata.CopyState;
+import io.gokafka.broker.metadata.LinkSource;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.broker.topic.TopicSetting;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/** What the requests about links come to, given the metadata. Pure. A refusal is a {@link RequestException}. */
+final class LinkDecisions {
+    /** Each link has connections and buffers on every broker. */
+    private static final int MOST_LINKS = 32;
+
+    private static final int MOST_ADDRESSES = 100;
+    private static final int LONGEST_HOST = 255;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+    private LinkDecisions() {}
+
+    static void requireLevel(ClusterImage image) {
+        image.level().require(FeatureLevel.LINKS, "links");
+    }
+
+    static LinkSet known(ClusterImage image, String name) {
+        Set<String> all = image.links().links().keySet();
+        return image.links()
+                .link(name)
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNKNOWN_LINK,
+                        "there is no link '" + Printable.text(name) + "'; "
+                                + (all.isEmpty() ? "the cluster has no links" : "there are " + Refusals.some(all))));
+    }
+
+    /** What can be checked of a new link without its source. */
+    static void checkNew(ClusterImage image, String name) {
+        requireLevel(image);
+        if (!NAME.matcher(name).matches()) {
+            throw Refusals.invalid("'" + Printable.text(name) + "' is no name for a link: allowed are 1 to 64 of the"
+                    + " characters A-Z a-z 0-9 . _ -, with a letter or a digit first");
+        }
+        if (image.links().link(name).isPresent()) {
+            throw new RequestException(
+                    ErrorCode.LINK_EXISTS, "link '" + name + "' exists already; 'gokafka links alter' changes it");
+        }
+        if (image.links().links().size() >= MOST_LINKS) {
+            throw Refusals.invalid("a cluster has at most " + MOST_LINKS + " links: delete one that is not needed");
+        }
+    }
+
+    static void check(LinkScope scope) {
+        if (scope.topics().isEmpty()) {
+            throw Refusals.invalid("a link needs at least one pattern of topics; * is for all");
+        }
+        NamePatterns.checkTopics(scope.topics());
+        NamePatterns.checkTopics(scope.excludedTopics());
+        NamePatterns.check(scope.groups());
+        if (scope.replicationFactor() < 0) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REPLICATION_FACTOR,
+                    "a replication factor is 1 or more, not " + scope.replicationFactor());
+        }
+    }
+
+    static void check(SourceContact source) {
+        if (source.addresses().isEmpty() || source.addresses().size() > MOST_ADDRESSES) {
+            throw Refusals.invalid("name 1 to " + MOST_ADDRESSES + " brokers of the source, such as kafka1:9092");
+        }
+        if (source.addresses().stream().anyMatch(address -> address.host().length() > LONGEST_HOST)) {
+            throw Refusals.invalid("the name of a host has at most " + LONGEST_HOST + " characters");
+        }
+    }
+
+    static void checkRate(long bytesPerSecond) {
+        if (bytesPerSecond < 0) {
+            throw Refusals.invalid("a rate is 1 byte a second or more, or 0 for no limit; not " + bytesPerSecond);
+        }
+    }
+
+    static List<ClusterRecord> create(ClusterImage image, LinkSet link) {
+        checkNew(image, link.name());
+        return List.of(link);
+    }
+
+    /** The {@code source} is that of the request, with its settings stored. */
+    static List<ClusterRecord> alter(ClusterImage image, AlterLink request, Optional<LinkSource> source) {
+        LinkSet old = known(image, request.name());
+        source.ifPresent(next -> checkSameCluster(old, next.clusterId()));
+        return List.of(new LinkSet(
+                old.id(),
+                old.name(),
+                source.orElse(old.source()),
+                request.scope().orElse(old.scope()),
+                old.isPaused(),
+                request.bytesPerSecond().orElse(old.bytesPerSecond())));
+    }
+
+    static void checkSameCluster(LinkSet link, String clusterId) {
+        if (!link.source().clusterId().equals(clusterId)) {
+            throw new RequestException(
+                    ErrorCode.SOURCE_FAILED,
+                    "link '" + link.name() + "' copies from the cluster "
+                            + Printable.text(link.source().clusterId()) + ", but the address leads to the cluster "
+                            + Printable.text(clusterId) + ": give the link the right address, or create another link");
+        }
+    }
+
+    static List<ClusterRecord> pause(ClusterImage image, String name, boolean isPaused) {
+        LinkSet old = known(image, name);
+        return old.isPaused() == isPaused
+                ? List.of()
+                : List.of(new LinkSet(old.id(), old.name(), old.source(), old.scope(), isPaused, old.bytesPerSecond()));
+    }
+
+    /** The {@code gaps} are those to accept: by the topic's id and the partition, the offset at which each gap ends. */
+    static List<ClusterRecord> resume(ClusterImage image, ResumeLink request, Map<UUID, Map<Integer, Long>> gaps) {
+        List<ClusterRecord> changes = new ArrayList<>(pause(image, request.name(), false));
+        for (CopySet copy : matching(image, request.name(), request.topics())) {
+            if (copy.state().isCopying()) {
+                Map<Integer, Long> accepted = new HashMap<>(copy.acceptedGaps());
+                gaps.getOrDefault(copy.topic(), Map.of()).forEach((p, end) -> accepted.merge(p, end, Math::max));
+                changes.add(new CopySet(
+                        copy.topic(),
+                        copy.name(),
+                        copy.link(),
+                        copy.sourceTopic(),
+                        copy.state(),
+                        copy.resumes() + 1,
+                        accepted,
+                        copy.outcome()));
+            }
+        }
+        return changes;
+    }
+
+    static List<ClusterRecord> promote(ClusterImage image, PromoteTopics request) {
+        if (request.topics().isEmpty()) {
+            throw Refusals.invalid("name the topics to promote; * is for all");
+        }
+        boolean isPaused = known(image, request.link()).isPaused();
+        List<ClusterRecord> changes = new ArrayList<>();
+        for (CopySet copy : matching(image, request.link(), request.topics())) {
+            CopyState next = next(copy, request.mode());
+            if (next == CopyState.CATCHING_UP && isPaused) {
+                throw Refusals.invalid("link '" + request.link() + "' is paused, so its topics cannot catch up:"
+                        + " resume the link, or force the promotion");
+            }
+            if (next != copy.state()) {
+                changes.add(copy.withState(next));
+            }
+        }
+        return changes;
+    }
+
+    private static CopyState next(CopySet copy, PromoteTopics.Mode mode) {
+        CopyState now = copy.state();
+        return switch (mode) {
+            case WHEN_CAUGHT_UP -> now == CopyState.COPYING ? CopyState.CATCHING_UP : now;
+            case FORCE -> now.isCopying() ? CopyState.FORCING : now;
+            case CANCEL -> now.isCopying() ? CopyState.COPYING : now;
+        };
+    }
+
+    /** A link's existing topics that match; all of them without a pattern. Each pattern must match, so that a typing error is noticed. */
+    static List<CopySet> matching(ClusterImage image, String link, List<String> patterns) {
+        NamePatterns.checkTopics(patterns);
+        List<CopySet> all = image.links().copiesOf(known(image, link).id()).stream()
+                .filter(copy -> image.topic(copy.topic()).isPresent())
+                .toList();
+        for (String pattern : patterns) {
+            if (all.stream().map(CopySet::name).noneMatch(new NamePatterns(List.of(pattern)))) {
+                throw Refusals.invalid("link '" + link + "' has no topic that matches '" + pattern
+                        + "'; 'gokafka links status " + link + "' lists its topics");
+            }
+        }
+        NamePatterns named = new NamePatterns(patterns);
+        return all.stream()
+                .filter(copy -> patterns.isEmpty() || named.test(copy.name()))
+                .toList();
+    }
+
+    static List<ClusterRecord> delete(ClusterImage image, DeleteLink request) {
+        LinkSet link = known(image, request.name());
+        List<CopySet> copies = image.links().copiesOf(link.id()).stream()
+                .filter(copy -> copy.state() != CopyState.PROMOTED)
+                .toList();
+        if (copies.stream().anyMatch(copy -> copy.state() == CopyState.SEALING)) {
+            throw Refusals.invalid("link '" + link.name() + "' is completing a promotion: wait for its end;"
+                    + " 'gokafka links status " + link.name() + "' shows it");
+        }
+        if (!copies.isEmpty() && !request.deleteCopies()) {
+            throw Refusals.invalid(
+                    "link '" + link.name() + "' still has " + Refusals.plural(copies.size(), "read-only topic")
+                            + ": keep them by 'gokafka links promote', or delete them too by --delete-copies");
+        }
+        List<ClusterRecord> changes = new ArrayList<>();
+        copies.forEach(copy -> changes.add(new TopicDeleted(copy.topic())));
+        changes.add(new LinkDeleted(link.id()));
+        return changes;
+    }
+
+    /**
+     * One step of a promotion. It is dropped when an operator has changed the topic since the step was judged.
+     *
+     * @param seen the topic as it was judged
+     * @param partitions how many partitions were judged
+     * @param outcome replaces the topic's outcome
+     */
+    record Step(CopySet seen, int partitions, CopyState next, String outcome) {}
+
+    static List<ClusterRecord> advance(ClusterImage image, List<Step> steps) {
+        return steps.stream()
+                .filter(step -> image.links().copy(step.seen().topic()).equals(Optional.of(step.seen())))
+                .filter(step -> image.topic(step.seen().topic())
+                        .filter(topic -> topic.partitionCount() == step.partitions())
+                        .isPresent())
+                .<ClusterRecord>map(step -> new CopySet(
+                        step.seen().topic(),
+                        step.seen().name(),
+                        step.seen().link(),
+                        step.seen().sourceTopic(),
+                        step.next(),
+                        step.seen().resumes(),
+                        step.seen().acceptedGaps(),
+                        step.outcome()))
+                .toList();
+    }
+
+    /** Gives a copy the settings of its source. Settings that links do not follow stay. */
+    static List<ClusterRecord> configure(ClusterImage image, UUID id, Map<String, String> followed) {
+        Optional<ClusterImage.Topic> topic = image.topic(id);
+        if (topic.isEmpty()
+                || image.links()
+                        .copy(id)
+                        .filter(copy -> copy.state().isCopying())
+                        .isEmpty()) {
+            return List.of();
+        }
+        Map<String, String> configs = new TreeMap<>(topic.get().configs());
+        configs.keySet().removeIf(TopicSetting::isFollowedByLinks);
+        configs.putAll(followed);
+        if (configs.equals(topic.get().configs())) {
+            return List.of();
+        }
+        TopicConfig.check(configs, true);
+        return List.of(new TopicConfigured(id, configs));
+    }
+}

@@ -1,0 +1,126 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.LinkSummary;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.metadata.CopyState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A link as clients see it. Pure. */
+record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Figures pace) {
+    DescribeLinks.Link describe(boolean withTopics) {
+        return new DescribeLinks.Link(
+                summary(),
+                link.source().clusterId(),
+                link.scope(),
+                link.bytesPerSecond(),
+                withTopics ? topics() : List.of());
+    }
+
+    private LinkSummary summary() {
+        int promoted = count(state -> state == CopyState.PROMOTED);
+        int stopped = (int) copying(copies)
+                .filter(each -> each.state() == CopyStatus.State.STOPPED)
+                .count();
+        long lag = copying(copies).mapToLong(each -> each.lag().orElse(0)).sum();
+        return new LinkSummary(
+                link.name(),
+                link.source().addresses(),
+                link.isPaused(),
+                copies.size() - promoted,
+                count(state -> state != CopyState.COPYING && state != CopyState.PROMOTED),
+                promoted,
+                stopped,
+                failing(copies),
+                lag,
+                pace.bytesPerSecond(),
+                lag > 0 && pace.gainPerSecond() > 0 && stopped == 0 && !link.isPaused()
+                        ? OptionalLong.of((long) Math.ceil(lag / pace.gainPerSecond()))
+                        : OptionalLong.empty(),
+                notes.offsetsAgeSeconds(),
+                // The source of a finished move may be switched off.
+                promoted > 0 && promoted == copies.size() && !notes.source().isEmpty()
+                        ? List.of()
+                        : attention(stopped));
+    }
+
+    private List<String> attention(int stopped) {
+        String name = "Link '" + link.name() + "' ";
+        String see = "; see 'gokafka links status " + link.name() + "'.";
+        List<String> all = new ArrayList<>();
+        if (stopped > 0) {
+            all.add(name + "has stopped copying " + Refusals.plural(stopped, "partition") + see);
+        }
+        if (link.isPaused()) {
+            return all;
+        }
+        if (!notes.source().isEmpty()) {
+            all.add(name + "cannot read its source: " + notes.source());
+            return all;
+        }
+        if (pace.keepsFailing() && failing(copies) > 0) {
+            all.add(name + "keeps failing to copy " + Refusals.plural(failing(copies), "partition") + see);
+        }
+        if (!notes.topics().isEmpty()) {
+            all.add(name + "cannot copy or follow "
+                    + Refusals.plural(notes.topics().size(), "topic") + see);
+        }
+        if (!notes.offsets().isEmpty()) {
+            all.add(name + "cannot copy the offsets of all groups: " + notes.offsets());
+        }
+        if (!notes.access().isEmpty()) {
+            all.add(name + "cannot copy ACLs or quotas: " + notes.access());
+        }
+        return all;
+    }
+
+    private List<DescribeLinks.Topic> topics() {
+        Map<String, DescribeLinks.Topic> topics = new TreeMap<>();
+        notes.topics()
+                .forEach((name, why) -> topics.put(
+                        name, new DescribeLinks.Topic(name, DescribeLinks.State.NOT_COPIED, 0, why, List.of())));
+        copies.forEach(copy -> topics.put(copy.name(), topic(copy)));
+        return List.copyOf(topics.values());
+    }
+
+    private DescribeLinks.Topic topic(Copy copy) {
+        DescribeLinks.State state = switch (copy.state()) {
+            case COPYING -> DescribeLinks.State.COPYING;
+            case CATCHING_UP, FORCING, SEALING -> DescribeLinks.State.PROMOTING;
+            case PROMOTED -> DescribeLinks.State.PROMOTED;
+        };
+        String note = switch (state) {
+            case NOT_COPIED, COPYING -> notes.topics().getOrDefault(copy.name(), "");
+            case PROMOTING -> notes.waits().getOrDefault(copy.id(), "");
+            case PROMOTED -> copy.record().outcome();
+        };
+        return new DescribeLinks.Topic(copy.name(), state, copy.partitionCount(), note, copy.partitions());
+    }
+
+    private int count(Predicate<CopyState> wanted) {
+        return (int) copies.stream().map(Copy::state).filter(wanted).count();
+    }
+
+    /** The partitions that should copy, and have no leader or no answer from the source. */
+    static int failing(List<Copy> copies) {
+        int silent = copies.stream()
+                .filter(copy -> copy.state().isCopying())
+                .mapToInt(copy -> copy.partitionCount() - copy.partitions().size())
+                .sum();
+        return silent
+                + (int) copying(copies)
+                        .filter(each -> each.state() == CopyStatus.State.FAILING)
+                        .count();
+    }
+
+    private static Stream<CopyStatus> copying(List<Copy> copies) {
+        return copies.stream().filter(copy -> copy.state().isCopying()).flatMap(copy -> copy.partitions().stream());
+    }
+}

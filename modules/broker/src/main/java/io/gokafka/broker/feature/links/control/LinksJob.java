@@ -1,0 +1,122 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.metadata.LinksImage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Runs a {@link LinkRunner} for each link while this broker leads the metadata, measures the links' pace, and describes the links.
+ *
+ * <p>Threading: one worker calls {@link #run}; {@link #describe} is for any thread.
+ */
+final class LinksJob {
+    private static final Duration SAMPLE = Duration.ofSeconds(1);
+
+    private record Running(LinkRunner runner, Pace pace) {}
+
+    private final LinkRunner.Parts parts;
+    private final ClusterCalls cluster;
+    private final Map<UUID, Running> running = new ConcurrentHashMap<>();
+    private volatile Map<ClusterImage.PartitionKey, CopyStatus> lastReports = Map.of();
+
+    LinksJob(LinkRunner.Parts parts) {
+        this.parts = parts;
+        this.cluster = parts.cluster();
+    }
+
+    /** Returns when there is nothing to do, and closes what it has started. An interrupt ends it too. */
+    void run() throws InterruptedException {
+        if (!cluster.leads()) {
+            return;
+        }
+        try {
+            long sampledAt = parts.nanos().getAsLong() - SAMPLE.toNanos();
+            for (LinksImage links = cluster.image().links();
+                    !links.links().isEmpty() && !isFollower();
+                    links = awaitChange(links)) {
+                align(links);
+                if (parts.nanos().getAsLong() - sampledAt >= SAMPLE.toNanos()) {
+                    sampledAt = parts.nanos().getAsLong();
+                    sample();
+                }
+            }
+        } finally {
+            align(LinksImage.EMPTY);
+            lastReports = Map.of();
+        }
+    }
+
+    /** A change of the metadata's voters begins a new term with the same leader. So only another leader ends the runners. */
+    private boolean isFollower() {
+        return cluster.kernel()
+                .metadata()
+                .leader()
+                .filter(leader -> !leader.equals(cluster.kernel().self()))
+                .isPresent();
+    }
+
+    private LinksImage awaitChange(LinksImage seen) throws InterruptedException {
+        if (cluster.kernel().metadata().await(image -> !image.links().equals(seen), SAMPLE)) {
+            running.values().forEach(each -> each.runner().wake());
+        }
+        return cluster.image().links();
+    }
+
+    private void align(LinksImage links) {
+        for (UUID id : Set.copyOf(running.keySet())) {
+            if (links.link(id).isEmpty()) {
+                Objects.requireNonNull(running.remove(id)).runner().close();
+            }
+        }
+        for (LinkSet link : links.links().values()) {
+            if (!running.containsKey(link.id())) {
+                LinkRunner runner = new LinkRunner(link, parts);
+                running.put(
+                        link.id(), new Running(runner, new Pace(parts.nanos().getAsLong())));
+                runner.begin();
+            }
+        }
+    }
+
+    private void sample() throws InterruptedException {
+        Map<ClusterImage.PartitionKey, CopyStatus> reports = parts.survey().ask();
+        lastReports = reports;
+        running.forEach((id, each) -> each.pace()
+                .add(Copy.allOf(cluster.image(), id, reports), parts.nanos().getAsLong()));
+    }
+
+    /** For the metadata's leader. One link is described as its leaders answer now, and all links as of the last second. */
+    DescribeLinks.Result describe(DescribeLinks request) throws InterruptedException {
+        if (request.name().isEmpty()) {
+            ClusterImage image = cluster.image();
+            return new DescribeLinks.Result(image.links().links().values().stream()
+                    .map(link -> views(image, link, lastReports).describe(false))
+                    .toList());
+        }
+        var _ = LinkDecisions.known(cluster.image(), request.name().get());
+        Map<ClusterImage.PartitionKey, CopyStatus> reports = parts.survey().ask();
+        ClusterImage image = cluster.image();
+        return new DescribeLinks.Result(
+                List.of(views(image, LinkDecisions.known(image, request.name().get()), reports)
+                        .describe(true)));
+    }
+
+    private LinkViews views(ClusterImage image, LinkSet link, Map<ClusterImage.PartitionKey, CopyStatus> reports) {
+        Optional<Running> run = Optional.ofNullable(running.get(link.id()));
+        return new LinkViews(
+                link,
+                Copy.allOf(image, link.id(), reports),
+                run.map(each -> each.runner().notes()).orElse(LinkNotes.NONE),
+                run.map(each -> each.pace().figures()).orElse(Pace.Figures.NONE));
+    }
+}

@@ -1,0 +1,87 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.DescribeCopies;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.broker.feature.links.copy.CopyComparison;
+import io.gokafka.broker.feature.links.copy.CopyProgress;
+import io.gokafka.broker.feature.links.copy.CopyStop;
+import io.gokafka.broker.feature.links.copy.PartitionCopies;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.CopyHistory;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.text.Printable;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Answers the requests about the partitions that this broker leads. Safe for use by several threads. */
+record LocalCopies(KernelServices kernel, PartitionCopies copies) {
+    /** A source tells the end of an idle partition several times a second. */
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+
+    DescribeCopies.Result describe() {
+        return new DescribeCopies.Result(kernel.metadata().image().links().links().values().stream()
+                .flatMap(link -> copies.progress(link.id()).stream().map(each -> status(each, link.isPaused())))
+                .toList());
+    }
+
+    private static CopyStatus status(CopyProgress progress, boolean isPaused) {
+        Optional<String> failure = progress.lastError()
+                .or(() -> progress.source()
+                        .filter(source -> source.age().compareTo(SILENCE) > 0)
+                        .map(source -> "the source has not answered for "
+                                + source.age().toSeconds() + " s"))
+                .filter(_ -> !isPaused);
+        CopyStatus.State state = CopyStatus.State.COPYING;
+        String problem = "";
+        if (progress.promotion().isPresent()) {
+            state = CopyStatus.State.PROMOTED;
+        } else if (progress.stop().isPresent()) {
+            state = CopyStatus.State.STOPPED;
+            problem = progress.stop().get().message();
+        } else if (failure.isPresent()) {
+            state = CopyStatus.State.FAILING;
+            problem = failure.get();
+        }
+        return new CopyStatus(
+                progress.topic(),
+                progress.partition(),
+                state,
+                progress.promotion().map(CopyHistory.Seal::endOffset).orElse(progress.endOffset()),
+                progress.source().stream()
+                        .mapToLong(CopyProgress.SourceOffsets::endOffset)
+                        .findFirst(),
+                progress.promotion().map(seal -> seal.abortedTransactions() > 0).orElse(progress.hasOpenTransaction()),
+                progress.copiedBytes(),
+                Printable.message(problem),
+                progress.stop().map(CopyStop::gapEnd).orElse(OptionalLong.empty()));
+    }
+
+    VerifyCopy.Result verify(VerifyCopy request) throws InterruptedException {
+        ClusterImage.Topic topic = kernel.metadata()
+                .image()
+                .topic(request.topic())
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNKNOWN_TOPIC, "there is no topic '" + Printable.text(request.topic()) + "'"));
+        if (request.partition() < 0 || request.partition() >= topic.partitionCount()) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_PARTITION,
+                    "topic '" + topic.name() + "' has " + Refusals.plural(topic.partitionCount(), "partition")
+                            + ", and no partition " + request.partition());
+        }
+        if (request.from() < 0) {
+            throw Refusals.invalid("the first offset to compare is 0 or more, not " + request.from());
+        }
+        CopyComparison step = copies.verify(topic.id(), request.partition(), request.from());
+        return new VerifyCopy.Result(
+                step.nextOffset(),
+                step.isDone(),
+                step.batches(),
+                step.bytes(),
+                step.compactedRecords(),
+                step.difference());
+    }
+}

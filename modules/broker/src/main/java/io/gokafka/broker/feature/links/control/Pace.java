@@ -1,0 +1,79 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.broker.metadata.ClusterImage;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** How fast one link copies, from the surveys of the last ten seconds. One thread calls {@link #add}; any thread calls {@link #figures}. */
+final class Pace {
+    private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** An election, here or at the source, is over sooner. */
+    private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /**
+     * The pace.
+     *
+     * @param gainPerSecond by how many offsets the lag shrinks
+     * @param keepsFailing whether partitions have been failing for longer than an election takes
+     */
+    record Figures(long bytesPerSecond, double gainPerSecond, boolean keepsFailing) {
+        static final Figures NONE = new Figures(0, 0, false);
+    }
+
+    /** The sums since the first survey. */
+    private record Sample(long nanos, long bytes, long gain) {}
+
+    private final Deque<Sample> samples = new ArrayDeque<>();
+    private Map<ClusterImage.PartitionKey, CopyStatus> before = Map.of();
+    private long healthyAt;
+    private volatile Figures figures = Figures.NONE;
+
+    /** With a time as of {@link System#nanoTime}. */
+    Pace(long nanos) {
+        healthyAt = nanos;
+        samples.add(new Sample(nanos, 0, 0));
+    }
+
+    void add(List<Copy> copies, long nanos) {
+        long bytes = samples.getLast().bytes();
+        long gain = samples.getLast().gain();
+        Map<ClusterImage.PartitionKey, CopyStatus> now = new HashMap<>();
+        for (CopyStatus status :
+                copies.stream().flatMap(copy -> copy.partitions().stream()).toList()) {
+            ClusterImage.PartitionKey key = new ClusterImage.PartitionKey(status.topicId(), status.partition());
+            now.put(key, status);
+            CopyStatus old = before.get(key);
+            if (old != null) {
+                bytes += Math.max(0, status.copiedBytes() - old.copiedBytes()); // a new leader counts from 0
+                // A copy's first step is a jump to the source's first offset.
+                if (old.end() > 0 && old.lag().isPresent() && status.lag().isPresent()) {
+                    gain += old.lag().getAsLong() - status.lag().getAsLong();
+                }
+            }
+        }
+        before = now;
+        samples.add(new Sample(nanos, bytes, gain));
+        while (samples.size() > 2 && nanos - samples.getFirst().nanos() > WINDOW_NANOS) {
+            samples.removeFirst();
+        }
+        if (LinkViews.failing(copies) == 0) {
+            healthyAt = nanos;
+        }
+        Sample first = samples.getFirst();
+        double seconds = Math.max(1, nanos - first.nanos()) / 1e9;
+        figures = new Figures(
+                Math.round((bytes - first.bytes()) / seconds),
+                (gain - first.gain()) / seconds,
+                nanos - healthyAt > LASTING_NANOS);
+    }
+
+    Figures figures() {
+        return figures;
+    }
+}

@@ -1,0 +1,42 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.broker.text.Printable;
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/** The errors of the requests about links, and the words that they share. */
+final class Refusals {
+    private static final int MOST_NAMES = 3;
+
+    private Refusals() {}
+
+    static RequestException invalid(String message) {
+        return new RequestException(ErrorCode.INVALID_REQUEST, message);
+    }
+
+    static RequestException ofSource(SourceException failure) {
+        return new RequestException(ErrorCode.SOURCE_FAILED, text(failure));
+    }
+
+    /** A failure's message. The source has chosen parts of it. */
+    static String text(RuntimeException failure) {
+        return Printable.message(String.valueOf(failure.getMessage()));
+    }
+
+    /** Such as "a, b, c and 7 more". */
+    static String some(Collection<?> names) {
+        String first = names.stream()
+                .limit(MOST_NAMES)
+                .map(name -> Printable.text(name.toString()))
+                .collect(Collectors.joining(", "));
+        return names.size() > MOST_NAMES ? first + " and " + (names.size() - MOST_NAMES) + " more" : first;
+    }
+
+    /** Such as "1 topic" and "2 topics". */
+    static String plural(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+}

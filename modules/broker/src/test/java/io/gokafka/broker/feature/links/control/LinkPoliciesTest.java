@@ -1,0 +1,128 @@
+package io.gokafka.broker.feature.links.control;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.api.source.Outcome;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceAccess;
+import io.gokafka.api.source.SourceLogs;
+import io.gokafka.api.source.SourceTopics;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.SecurityImage;
+import io.gokafka.tck.source.InMemorySource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The pure decisions of links. */
+final class LinkPoliciesTest {
+    private static final UUID ID = new UUID(1, 1);
+    private static final TopicPartition FIRST = new TopicPartition("t", 0);
+
+    @Test
+    void aStarStandsForAnyCharacters() {
+        NamePatterns patterns = new NamePatterns(List.of("ab*ba", "x*y*z", "a.b"));
+        assertEquals(
+                List.of("abba", "ab-ba", "xzyz", "a.b"),
+                Stream.of("abba", "aba", "ab-ba", "xzyz", "xzy", "a.b", "a-b")
+                        .filter(patterns)
+                        .toList());
+    }
+
+    @Test
+    void anOffsetGoesBackOnlyWithTheSource() {
+        CommittedOffset own = new CommittedOffset(50, "", 0, 3);
+        assertEquals(Optional.of(60L), next(60, OptionalLong.of(10), own, 100));
+        assertEquals(Optional.of(55L), next(60, OptionalLong.of(10), own, 55));
+        assertEquals(Optional.empty(), next(60, OptionalLong.of(10), own, 40));
+        assertEquals(Optional.empty(), next(20, OptionalLong.of(10), own, 100));
+        assertEquals(Optional.of(5L), next(5, OptionalLong.of(10), own, 100));
+        assertEquals(Optional.empty(), next(5, OptionalLong.empty(), own, 100));
+        assertEquals(Optional.of(5L), next(5, OptionalLong.empty(), CommittedOffset.of(50), 100));
+    }
+
+    @Test
+    void aPromotionNeedsEqualEndsAndNoOpenTransaction() {
+        assertEquals(Optional.empty(), PromotionRules.obstacle(copy(false), bounds(ID, 10, 10)));
+        assertTrue(PromotionRules.obstacle(copy(false), bounds(ID, 12, 12))
+                .orElseThrow()
+                .contains("2 offsets"));
+        assertTrue(PromotionRules.obstacle(copy(false), bounds(ID, 9, 9)).isPresent());
+        assertTrue(PromotionRules.obstacle(copy(false), bounds(ID, 8, 10)).isPresent());
+        assertTrue(PromotionRules.obstacle(copy(true), bounds(ID, 10, 10)).isPresent());
+        assertTrue(PromotionRules.obstacle(copy(false), bounds(new UUID(2, 2), 10, 10))
+                .isPresent());
+        assertTrue(PromotionRules.obstacle(new Copy(copy(false).record(), 1, List.of()), bounds(ID, 10, 10))
+                .isPresent());
+    }
+
+    @Test
+    void aPromotionNamesTheOffsetsThatItLoses() {
+        assertEquals(List.of(), PromotionRules.losses(copy(false), bounds(ID, 10, 10), true));
+        assertEquals(
+                List.of("Lost: 2 offsets that only the source has (partition 0 from 10 to 11)."),
+                PromotionRules.losses(copy(false), bounds(ID, 12, 12), false));
+    }
+
+    @Test
+    void noSettingOfKafkaShortensTheRetention() {
+        SourceTopics.Settings source = new SourceTopics.Settings(
+                Map.of("cleanup.policy", "", "retention.ms", "5", "min.insync.replicas", "2", "flush.ms", "1"),
+                Set.of());
+        assertEquals(
+                Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"),
+                CopiedSettings.ofNewCopy(source, 1));
+        assertEquals("2", CopiedSettings.ofNewCopy(source, 3).get("min.insync.replicas"));
+    }
+
+    @Test
+    void noAclIsCopiedWithoutTheDenials() {
+        Acl allow = Acl.allow("ann", Operation.READ, ResourceType.TOPIC, "*");
+        assertEquals(
+                List.of(allow.denied(), allow), access(allow, allow.denied()).acls());
+        AccessPlan blocked = access(allow, allow.denied().from("no host"));
+        assertEquals(List.of(), blocked.acls());
+        assertEquals(1, blocked.obstacles().size());
+    }
+
+    private static AccessPlan access(Acl... acls) {
+        InMemorySource source = new InMemorySource();
+        source.setAccess(
+                new SourceAccess.Acls(List.of(acls), List.of()),
+                new SourceAccess.Quotas(Map.of(), List.of()),
+                List.of());
+        try (Source open = source.connect()) {
+            LinkScope scope = new LinkScope(List.of("*"), List.of(), List.of(), true, true, 0);
+            return AccessPlan.of(open.access(), scope, SecurityImage.EMPTY, SecurityMode.REQUIRED);
+        }
+    }
+
+    private static Optional<Long> next(long source, OptionalLong before, CommittedOffset here, long end) {
+        return OffsetRules.next(CommittedOffset.of(source), before, Optional.of(here), end, 0)
+                .map(CommittedOffset::offset);
+    }
+
+    private static Copy copy(boolean isOpen) {
+        CopyStatus status = new CopyStatus(
+                ID, 0, CopyStatus.State.COPYING, 10, OptionalLong.of(10), isOpen, 0, "", OptionalLong.empty());
+        return new Copy(new CopySet(ID, "t", ID, Optional.of(ID)), 1, List.of(status));
+    }
+
+    private static Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds(UUID topic, long stable, long end) {
+        return Map.of(FIRST, new Outcome.Answered<>(new SourceLogs.Bounds(topic, 0, stable, end)));
+    }
+}

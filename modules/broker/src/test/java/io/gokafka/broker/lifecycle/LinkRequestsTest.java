@@ -1,0 +1,234 @@
+package io.gokafka.broker.lifecycle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Acks;
+import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.CopyOffsets;
+import io.gokafka.api.request.CreateLink;
+import io.gokafka.api.request.CreatePartitions;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DeleteLink;
+import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.DescribeLinks.State;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.PauseLink;
+import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.PromoteTopics;
+import io.gokafka.api.request.PromoteTopics.Mode;
+import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.tck.consensus.Await;
+import io.gokafka.tck.source.InMemorySource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Links as an operator uses them, on whole brokers. */
+final class LinkRequestsTest {
+    private static final String LINK = "old";
+    private static final String TOPIC = "orders";
+    private static final TopicPartition FIRST = new TopicPartition(TOPIC, 0);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aLinkFollowsItsSourceAndRefusesWhatWouldBreakACopy() throws IOException {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            InMemorySource source = cluster.source;
+            source.createTopic(TOPIC, 1, Map.of("retention.ms", "-1", "remote.copy.lag", "5"));
+            source.createTopic("own", 1, Map.of());
+            source.append(FIRST, TestBatches.plain("a", "b"));
+            cluster.ask(new CreateTopic("own", 1, 1, Map.of(), false));
+
+            CheckLink.Result plan = cluster.ask(new CheckLink(cluster.contact, LinkScope.ofTopics("*")));
+            assertEquals(2, plan.topics().getFirst().offsets());
+            assertContains("remote.copy.lag=5", plan.notes());
+            assertContains("exist here already: own", cluster.refusal(create(cluster, "*")));
+            assertContains("no topic can match", cluster.refusal(create(cluster, "^orders$")));
+            cluster.ask(create(cluster, "ord*"));
+            assertEquals(
+                    ErrorCode.LINK_EXISTS,
+                    cluster.refusal(create(cluster, "ord*")).code());
+            assertEquals(
+                    ErrorCode.UNKNOWN_LINK,
+                    cluster.refusal(new PauseLink("other")).code());
+            awaitEnd(cluster, 2);
+            assertEquals(1, cluster.ask(new VerifyCopy(TOPIC, 0, 0)).batches());
+
+            source.growTo(TOPIC, 2);
+            source.configure(TOPIC, "retention.bytes", "5000000");
+            Await.until(
+                    "the partition and the setting are followed",
+                    () -> cluster.metadata().topics().stream()
+                            .anyMatch(topic -> topic.partitions().size() == 2
+                                    && topic.configs().containsValue("5000000")));
+            assertContains("read-only copy", cluster.refusal(new CreatePartitions(TOPIC, 3, List.of(), false)));
+            assertContains("read-only copy", cluster.refusal(new AlterTopicConfig(TOPIC, List.of(), true, false)));
+            assertContains("--delete-copies", cluster.refusal(new DeleteLink(LINK, false)));
+            assertEquals(1, cluster.ask(new DescribeStatus()).links().getFirst().copies());
+            String metrics = cluster.page("/metrics");
+            Stream.of("lag", "problems", "partitions_stopped") // the alerts use these
+                    .forEach(name -> assertContains("gokafka_link_" + name + "{link=\"old\"} 0", metrics));
+            assertContains("\"links\":[{\"name\":\"old\"", cluster.page("/api/v1/overview"));
+
+            cluster.ask(new DeleteLink(LINK, true));
+            assertEquals(
+                    ErrorCode.UNKNOWN_TOPIC,
+                    cluster.refusal(new DeleteTopic(TOPIC)).code());
+        }
+        String audit = Files.readString(folder.resolve("node0/audit.log"));
+        assertContains("link 'old' with its copies", audit);
+        assertFalse(audit.contains("open-sesame"), audit);
+    }
+
+    @Test
+    void aPromotionWaitsForTheLastOffsetsAndSurvivesTheMetadatasLeader() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 3)) {
+            InMemorySource source = link(cluster);
+            source.commit("readers", FIRST, CommittedOffset.of(9));
+            Await.until(
+                    "the offset is copied up to the copy's end",
+                    () -> committed(cluster).equals(List.of(1L)));
+            source.setUnstable("readers", true);
+
+            cluster.ask(new PromoteTopics(LINK, List.of("*"), Mode.WHEN_CAUGHT_UP));
+            Await.until("the promotion waits", () -> topic(cluster).note().contains("offsets of group 'readers'"));
+            cluster.stopMetadataLeader();
+            source.append(FIRST, TestBatches.plain("b", "c"));
+            source.commit("readers", FIRST, new CommittedOffset(2, "note", 0));
+            source.setUnstable("readers", false);
+
+            assertEquals("", awaitPromoted(cluster));
+            assertEquals(List.of(2L), committed(cluster));
+            assertEquals(3, produce(cluster));
+        }
+    }
+
+    @Test
+    void aForcedPromotionSaysWhatIsLostAndLateOffsetsAreRefused() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            InMemorySource source = link(cluster);
+            cluster.retry(new FindCoordinator("readers"));
+            cluster.retry(offsets(cluster, 1, 7));
+            assertEquals(
+                    ErrorCode.FENCED_TERM,
+                    cluster.refusal(offsets(cluster, 0, 6)).code());
+            source.fail(FIRST, new SourceException.NoAnswer("no leader"));
+            source.append(FIRST, TestBatches.plain("b", "c"));
+            cluster.ask(new PromoteTopics(LINK, List.of(TOPIC), Mode.WHEN_CAUGHT_UP));
+            Await.until("the promotion waits", () -> topic(cluster).note().contains("no leader"));
+            cluster.ask(new PromoteTopics(LINK, List.of(TOPIC), Mode.CANCEL));
+            assertEquals(State.COPYING, topic(cluster).state());
+
+            cluster.ask(new PromoteTopics(LINK, List.of(TOPIC), Mode.FORCE));
+
+            assertContains("after the last contact are lost", awaitPromoted(cluster));
+            assertEquals(1, produce(cluster));
+            assertEquals(
+                    ErrorCode.UNKNOWN_TOPIC,
+                    cluster.refusal(offsets(cluster, 0, 8)).code());
+            assertEquals(List.of(1L), committed(cluster));
+        }
+    }
+
+    @Test
+    void aGapStopsAPartitionUntilItIsAccepted() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            InMemorySource source = link(cluster);
+            source.fail(new SourceException.NoAnswer("the network is down"));
+            Await.until(
+                    "the status tells",
+                    () -> link(cluster, LINK).summary().attention().toString().contains("network"));
+            source.append(FIRST, TestBatches.plain("b"));
+            source.append(FIRST, TestBatches.plain("c"));
+            source.deleteBefore(FIRST, 2);
+            source.heal();
+            Await.until(
+                    "the partition stops", () -> link(cluster, LINK).summary().stoppedPartitions() == 1);
+
+            assertEquals(
+                    List.of(FIRST),
+                    cluster.ask(new ResumeLink(LINK, List.of(), true)).acceptedGaps());
+
+            awaitEnd(cluster, 3);
+        }
+    }
+
+    private static InMemorySource link(LinkedBrokers cluster) {
+        cluster.source.createTopic(TOPIC, 1, Map.of("retention.ms", "-1"));
+        cluster.source.append(FIRST, TestBatches.plain("a"));
+        cluster.ask(create(cluster, TOPIC));
+        awaitEnd(cluster, 1);
+        return cluster.source;
+    }
+
+    private static CreateLink create(LinkedBrokers cluster, String topics) {
+        return new CreateLink(LINK, cluster.contact, LinkScope.ofTopics(topics), 0);
+    }
+
+    private static CopyOffsets offsets(LinkedBrokers cluster, long offset, long round) {
+        UUID id = cluster.metadata().topics().stream()
+                .filter(topic -> topic.name().equals(TOPIC))
+                .findFirst()
+                .orElseThrow()
+                .id();
+        return new CopyOffsets("readers", Map.of(FIRST, CommittedOffset.of(offset)), List.of(id), 99, round);
+    }
+
+    private static DescribeLinks.Link link(LinkedBrokers cluster, String name) {
+        return cluster.retry(new DescribeLinks(Optional.of(name))).links().getFirst();
+    }
+
+    private static DescribeLinks.Topic topic(LinkedBrokers cluster) {
+        return Await.value(
+                "the copy exists", () -> link(cluster, LINK).topics().stream().findFirst());
+    }
+
+    private static void awaitEnd(LinkedBrokers cluster, long end) {
+        Await.until(
+                "the copy ends at " + end,
+                () -> topic(cluster).partitions().stream().anyMatch(each -> each.end() == end));
+    }
+
+    private static String awaitPromoted(LinkedBrokers cluster) {
+        Await.until("the topic is promoted", () -> topic(cluster).state() == State.PROMOTED);
+        return topic(cluster).note();
+    }
+
+    private static List<Long> committed(LinkedBrokers cluster) {
+        return cluster.retry(new FetchOffsets("readers", Optional.empty())).offsets().values().stream()
+                .map(CommittedOffset::offset)
+                .toList();
+    }
+
+    private static long produce(LinkedBrokers cluster) {
+        return cluster.retry(new Produce(TOPIC, 0, Acks.ALL, TestBatches.plain("own"), Duration.ofSeconds(20)))
+                .baseOffset();
+    }
+
+    private static void assertContains(String part, Object whole) {
+        assertTrue(whole.toString().contains(part), whole::toString);
+    }
+}

@@ -1,0 +1,130 @@
+package io.gokafka.cli.command;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.Quantities;
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.SourceContact;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.client.SourceConfigFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The flags that say where a link reads, and what it copies. */
+final class LinkOptions {
+    @Parameter(
+            names = "--from",
+            order = 1,
+            placeholder = "HOST:PORT",
+            description = "Kafka ports of the source, separated by commas")
+    private @Nullable String from;
+
+    @Parameter(
+            names = "--source-config",
+            order = 2,
+            placeholder = "FILE",
+            description = "Properties of a Kafka client, for TLS and SASL at the source")
+    private @Nullable Path config;
+
+    @Parameter(
+            names = "--topics",
+            order = 3,
+            placeholder = "PATTERNS",
+            description = "Topics to copy, as 'orders*,users' (default: all)")
+    private @Nullable String topics;
+
+    @Parameter(names = "--exclude", order = 4, placeholder = "PATTERNS", description = "Topics to leave out")
+    private @Nullable String excluded;
+
+    @Parameter(
+            names = "--groups",
+            order = 5,
+            placeholder = "PATTERNS",
+            description = "Groups whose offsets are copied; '' for none (default: all)")
+    private @Nullable String groups;
+
+    @Parameter(names = "--acls", order = 6, description = "Copy the source's ACLs too")
+    private boolean acls;
+
+    @Parameter(names = "--quotas", order = 7, description = "Copy the source's quotas too")
+    private boolean quotas;
+
+    @Parameter(
+            names = "--replication-factor",
+            order = 8,
+            placeholder = "N",
+            description = "Of new copies (default: the brokers' default)")
+    private @Nullable Integer factor;
+
+    SourceContact requiredSource() {
+        return source().orElseThrow(() -> CliException.usage("name the source: --from HOST:PORT"));
+    }
+
+    Optional<SourceContact> source() {
+        if (from == null) {
+            if (config != null) {
+                throw CliException.usage("--source-config needs --from HOST:PORT");
+            }
+            return Optional.empty();
+        }
+        List<HostPort> addresses;
+        try {
+            addresses = list(from).stream().map(HostPort::parse).toList();
+        } catch (IllegalArgumentException e) {
+            throw CliException.usage("--from: " + e.getMessage());
+        }
+        return Optional.of(new SourceContact(
+                addresses,
+                config == null ? Map.of() : SourceConfigFile.read(config).values()));
+    }
+
+    boolean changesScope() {
+        return topics != null || excluded != null || groups != null || acls || quotas || factor != null;
+    }
+
+    /** What the flags say, and otherwise what {@code base} says. */
+    LinkScope scope(LinkScope base) {
+        return new LinkScope(
+                topics == null ? base.topics() : list(topics),
+                excluded == null ? base.excludedTopics() : list(excluded),
+                groups == null ? base.groups() : list(groups),
+                acls || base.copiesAcls(),
+                quotas || base.copiesQuotas(),
+                factor == null ? base.replicationFactor() : factor);
+    }
+
+    static List<String> list(String text) {
+        return Stream.of(text.split(",", -1))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
+    }
+
+    /** In bytes a second; 0 for no limit. People mean "stop" by 0 as often as "no limit", so 0 is refused. */
+    static long rate(String text) {
+        if (text.equals("unlimited")) {
+            return 0;
+        }
+        long bytes;
+        try {
+            bytes = Quantities.bytes(text.replaceFirst("/s$", ""));
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw CliException.usage("--rate: " + e.getMessage() + "; 'unlimited' is allowed too");
+        }
+        if (bytes < 1) {
+            throw CliException.usage(
+                    "--rate is 1 byte a second or more, or 'unlimited'; 'gokafka links pause' stops a link");
+        }
+        return bytes;
+    }
+
+    static String name(Invocation invocation) {
+        String name = invocation.plain().required("the link's name");
+        invocation.plain().end();
+        return name;
+    }
+}

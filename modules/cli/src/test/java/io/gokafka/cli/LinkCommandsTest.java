@@ -1,0 +1,136 @@
+package io.gokafka.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.AlterLink;
+import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.DescribeLinks.State;
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.LinkSummary;
+import io.gokafka.api.request.PromoteTopics;
+import io.gokafka.api.request.SourceContact;
+import io.gokafka.api.request.VerifyCopy;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class LinkCommandsTest {
+    private static final List<HostPort> KAFKA = List.of(new HostPort("127.0.0.1", 27092));
+
+    private final FakeCluster cluster = new FakeCluster()
+            .answering(AlterLink.class, _ -> new AlterLink.Result())
+            .answering(PromoteTopics.class, _ -> new PromoteTopics.Result(List.of("orders")));
+
+    @Test
+    void aCheckShowsThePlanAndFailsAtAnObstacle() {
+        CheckLink.Topic topic = new CheckLink.Topic("orders", 3, 1_200, OptionalLong.of(2_500_000));
+        cluster.answering(
+                CheckLink.class,
+                _ -> new CheckLink.Result("c", List.of(topic), 1, 0, 0, List.of(), List.of(), List.of("It exists.")));
+
+        Shell.Result result = run("links check --from 127.0.0.1:27092 --topics orders*,users");
+
+        assertEquals("""
+                TOPIC   PARTITIONS  OFFSETS  SIZE
+                orders           3    1,200  2.5 MB
+
+                To copy: 1 topic (2.5 MB for each replica), the offsets of 1 group, 0 ACLs, 0 quotas.
+
+                In the way:
+                - It exists.
+                """, result.out());
+        assertEquals(1, result.code());
+        assertEquals(
+                List.of(new CheckLink(new SourceContact(KAFKA, Map.of()), LinkScope.ofTopics("orders*", "users"))),
+                cluster.asked(CheckLink.class));
+    }
+
+    @Test
+    void aPromotionIsAwaitedAndTellsItsLoss() {
+        Deque<DescribeLinks.Result> answers = new ArrayDeque<>(List.of(
+                link(State.PROMOTING, "", CopyStatus.State.STOPPED),
+                link(State.PROMOTED, "Lost: 2 offsets.", CopyStatus.State.PROMOTED)));
+        cluster.answering(DescribeLinks.class, _ -> answers.remove());
+
+        Shell.Result result = run("links promote old --topics orders --force");
+
+        assertEquals("promoted topic orders: Lost: 2 offsets.\n", result.out());
+        assertEquals(0, result.code());
+    }
+
+    @Test
+    void nobodyWaitsForAStoppedPartition() {
+        cluster.answering(
+                DescribeLinks.class, _ -> link(State.PROMOTING, "partition 0 has stopped", CopyStatus.State.STOPPED));
+
+        assertEquals(1, run("links promote old --topics orders").code());
+    }
+
+    @Test
+    void aDifferenceFailsTheVerification() {
+        cluster.withTopic("orders", 1)
+                .answering(DescribeLinks.class, _ -> link(State.COPYING, "", CopyStatus.State.COPYING))
+                .answering(
+                        VerifyCopy.class,
+                        step -> new VerifyCopy.Result(
+                                step.from() + 5,
+                                step.from() > 0,
+                                2,
+                                10,
+                                0,
+                                Optional.of("differs").filter(_ -> step.from() > 0)));
+
+        Shell.Result result = run("links verify old --topics ord* --output json");
+
+        assertTrue(result.out().contains("\"upTo\":10,\"batches\":4"), result.out());
+        assertEquals(1, result.code());
+    }
+
+    @Test
+    void alterKeepsWhatNoFlagNames() {
+        cluster.answering(DescribeLinks.class, _ -> link(State.COPYING, "", CopyStatus.State.COPYING));
+
+        assertEquals(0, run("links alter old --exclude tmp* --rate 1MiB").code());
+
+        LinkScope scope = new LinkScope(List.of("orders"), List.of("tmp*"), List.of("*"), false, false, 0);
+        assertEquals(
+                List.of(new AlterLink("old", Optional.empty(), Optional.of(scope), OptionalLong.of(1 << 20))),
+                cluster.asked(AlterLink.class));
+    }
+
+    @Test
+    void incompleteCommandsAreRefused() {
+        for (String words : List.of(
+                "create old",
+                "alter old",
+                "alter old --rate 0",
+                "promote old",
+                "promote old --topics a --force --cancel")) {
+            assertEquals(2, run("links " + words).code(), words);
+        }
+    }
+
+    private static DescribeLinks.Result link(State state, String note, CopyStatus.State partition) {
+        OptionalLong none = OptionalLong.empty();
+        CopyStatus status = new CopyStatus(new UUID(0, 1), 0, partition, 10, OptionalLong.of(12), false, 0, "", none);
+        return new DescribeLinks.Result(List.of(new DescribeLinks.Link(
+                new LinkSummary("old", KAFKA, false, 1, 0, 0, 0, 0, 2, 0, none, none, List.of()),
+                "c",
+                LinkScope.ofTopics("orders"),
+                0,
+                List.of(new DescribeLinks.Topic("orders", state, 1, note, List.of(status))))));
+    }
+
+    private Shell.Result run(String command) {
+        return new Shell(cluster).run(command.split(" "));
+    }
+}
