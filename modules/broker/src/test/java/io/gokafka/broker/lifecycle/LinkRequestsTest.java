@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Acks;
+import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.CommittedOffset;
@@ -17,6 +18,7 @@ import io.gokafka.api.request.DeleteLink;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeLinks.State;
+import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
@@ -28,6 +30,9 @@ import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.PromoteTopics.Mode;
 import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.source.SourceAccess;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.tck.consensus.Await;
@@ -39,6 +44,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -173,6 +179,33 @@ final class LinkRequestsTest {
                     cluster.ask(new ResumeLink(LINK, List.of(), true)).acceptedGaps());
 
             awaitEnd(cluster, 3);
+        }
+    }
+
+    @Test
+    void quotasAreCopiedOnRequestAndMissingRightsAtTheSourceStandInTheWay() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            InMemorySource source = link(cluster);
+            Map<QuotaEntity, Map<QuotaType, Double>> quotas = Map.of(
+                    new QuotaEntity(Optional.of("ann"), Optional.empty()), Map.of(QuotaType.PRODUCER_BYTE_RATE, 1e6));
+            source.setAccess(
+                    new SourceAccess.Acls(List.of(), List.of()),
+                    new SourceAccess.Quotas(quotas, List.of()),
+                    List.of("ann"));
+            source.createTopic("secret", 1, Map.of());
+            source.fail(
+                    new TopicPartition("secret", 0),
+                    new SourceException.Refused(SourceException.Reason.RIGHTS, "may not read"));
+            CheckLink.Result plan = cluster.ask(new CheckLink(cluster.contact, LinkScope.ofTopics("secret")));
+            assertContains("may not read", plan.obstacles());
+            assertEquals(List.of("ann"), plan.users());
+
+            LinkScope scope = new LinkScope(List.of(TOPIC), List.of(), List.of(), false, true, 0);
+            cluster.ask(new AlterLink(LINK, Optional.empty(), Optional.of(scope), OptionalLong.empty()));
+
+            Await.until(
+                    "the quota is copied",
+                    () -> cluster.ask(new DescribeQuotas()).quotas().equals(quotas));
         }
     }
 

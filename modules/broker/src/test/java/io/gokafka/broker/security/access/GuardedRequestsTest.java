@@ -10,11 +10,13 @@ import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.ClassicHeartbeat;
+import io.gokafka.api.request.CreateLink;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.JoinGroup;
+import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Metadata;
@@ -25,6 +27,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.SourceContact;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
@@ -99,6 +102,27 @@ class GuardedRequestsTest {
                 new JoinGroup(
                         "g", "", Optional.empty(), false, Duration.ZERO, Duration.ZERO, "consumer", List.of(), ""),
                 new SyncGroup("g", "m", Optional.empty(), 1, Optional.empty(), Optional.empty(), Map.of()));
+    }
+
+    @Test
+    void aLinkThatCopiesQuotasOrAclsNeedsTheRightsToChangeThem() {
+        SourceContact source = new SourceContact(List.of(), Map.of());
+        CreateLink plain = new CreateLink("old", source, LinkScope.ofTopics("*"), 0);
+        CreateLink quotas =
+                new CreateLink("old", source, new LinkScope(List.of("*"), List.of(), List.of(), false, true, 0), 0);
+        CreateLink acls =
+                new CreateLink("old", source, new LinkScope(List.of("*"), List.of(), List.of(), true, false, 0), 0);
+        Requests guarded =
+                guarded(SecurityMode.PREFERRED, Acl.allow("ann", Operation.ALTER, ResourceType.CLUSTER, "*"));
+
+        assertEquals(
+                ErrorCode.CLUSTER_DENIED, refusal(guarded.submit(quotas, ANN)).code());
+        assertEquals(
+                ErrorCode.CLUSTER_DENIED,
+                refusal(guarded.submit(acls, new RequestContext("nobody", "10.0.0.7:5000")))
+                        .code());
+        var _ = guarded.submit(plain, ANN);
+        assertEquals(List.of(plain), passed);
     }
 
     @Test

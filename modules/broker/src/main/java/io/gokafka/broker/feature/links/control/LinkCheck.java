@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 
 /** Finds out what a link would copy, and what stands in its way. Only reads the source. For one thread and one use. */
 final class LinkCheck {
+    private static final int MOST_REASONS = 3;
     private static final int PROBES = 4;
     private static final int PROBE_BYTES = 1 << 20;
     private static final Duration PROBE_WAIT = Duration.ofMillis(250);
@@ -220,11 +221,13 @@ final class LinkCheck {
         return Optional.empty();
     }
 
+    /** A refusal may name its topic, so only the first few reasons are kept. */
     private void noteRefusal(String topic, SourceException.Refused refusal) {
+        String why = Refusals.text(refusal);
         if (refusal.reason() != SourceException.Reason.MISSING
+                && (refused.size() < MOST_REASONS || refused.containsKey(why))
                 && refused.values().stream().noneMatch(topics -> topics.contains(topic))) {
-            refused.computeIfAbsent(Refusals.text(refusal), _ -> new TreeSet<>())
-                    .add(topic);
+            refused.computeIfAbsent(why, _ -> new TreeSet<>()).add(topic);
         }
     }
 
