@@ -46,7 +46,7 @@ public final class Copiers implements PartitionCopies {
     /** How often all partitions of the broker are searched for a copy that the metadata does not know. */
     private static final Duration ORPHAN_INTERVAL = Duration.ofSeconds(10);
 
-    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(3);
 
     private final ClusterMetadata metadata;
     private final HostedPartitions hosted;
