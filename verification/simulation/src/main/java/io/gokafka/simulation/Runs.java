@@ -49,6 +49,11 @@ public interface Runs {
         return loaded("RecoveryRun");
     }
 
+    /** Whole brokers that copy a topic through a link, and promote it. */
+    static Runs ofLinks() {
+        return loaded("LinkRun");
+    }
+
     private static Runs loaded(String simpleName) {
         ClassLoader loader = new SimulationLoader(
                 Set.of(Runs.class.getName(), Simulation.Result.class.getName(), Violation.class.getName()));

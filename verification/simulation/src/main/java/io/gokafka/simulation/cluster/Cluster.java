@@ -36,6 +36,7 @@ final class Cluster {
     private Consumer<ConsensusContext> onConsensusStart = _ -> {};
     private int nextNode = OPERATOR + 1;
     private int heldRequestsPerMille;
+    private final SimulatedSource source = new SimulatedSource(chance);
 
     Cluster(Scenario scenario, Path folder, SimulatedProcess operator) {
         this.scenario = scenario;
@@ -118,6 +119,11 @@ final class Cluster {
 
     Scheduler chance() {
         return chance;
+    }
+
+    /** The other cluster, which links read. */
+    SimulatedSource source() {
+        return source;
     }
 
     Network network() {

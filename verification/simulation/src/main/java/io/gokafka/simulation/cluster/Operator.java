@@ -140,7 +140,7 @@ final class Operator {
     }
 
     /** A change that is never made fails the run when the cluster has not come to rest in time. */
-    private void insist(Request<?> request, ErrorCode whenDoneBefore) throws InterruptedException {
+    void insist(Request<?> request, ErrorCode whenDoneBefore) throws InterruptedException {
         while (true) {
             try {
                 var _ = ask(request);
