@@ -31,6 +31,10 @@ record GokafkaLaunch(
         return waits ? List.of("--set", "founding-wait=0ms") : List.of();
     }
 
+    String founderGrpcAddress() {
+        return addresses.getOrDefault(founder, List.of()).getFirst();
+    }
+
     @Override
     public void prepare(Node node) {
         // a broker makes its own directory
@@ -58,8 +62,7 @@ record GokafkaLaunch(
             command.addAll(founderFlags);
         }
         if (!again && !node.id().equals(founder)) {
-            command.addAll(List.of(
-                    "--join-addr", addresses.getOrDefault(founder, List.of()).getFirst()));
+            command.addAll(List.of("--join-addr", founderGrpcAddress()));
         }
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
         return command;

@@ -65,6 +65,11 @@ public final class Peer implements AutoCloseable {
         return nodes.stream().map(Node::address).collect(Collectors.joining(","));
     }
 
+    /** Where gokafka's commands connect; throws {@link ClassCastException} for Apache Kafka. */
+    public String grpcAddress() {
+        return ((GokafkaLaunch) launch).founderGrpcAddress();
+    }
+
     /** Its brokers. */
     public List<Node> nodes() {
         return nodes;
