@@ -49,7 +49,13 @@ public enum FeatureLevel {
     OPERATIONS(8, Map.of()),
 
     /** The metadata has links and their topics, and the logs of those topics have the marks of copies. */
-    LINKS(9, Map.of());
+    LINKS(9, Map.of()),
+
+    /** The schema registry, and topics that demand a schema id. */
+    SCHEMAS(10, Map.of()),
+
+    /** Share groups, dead letters and delayed delivery. */
+    QUEUES(11, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];
