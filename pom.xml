@@ -31,6 +31,7 @@
     <module>modules/transport-kafka</module>
     <module>modules/client</module>
     <module>modules/console</module>
+    <module>modules/schema-formats</module>
     <module>modules/broker</module>
     <module>modules/cli</module>
     <module>distribution</module>
@@ -61,6 +62,12 @@
     <nimbus.version>10.10</nimbus.version>
     <jetty.version>12.1.15</jetty.version>
     <gson.version>2.15.0</gson.version>
+    <avro.version>1.12.2</avro.version>
+    <jackson.version>2.23.0</jackson.version>
+    <!-- The newest one for Jackson 2, which Avro needs. -->
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <!-- The version that grpc ${grpc.version} brings. -->
+    <google-protos.version>2.64.1</google-protos.version>
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
     <jcommander.version>3.0</jcommander.version>
@@ -280,6 +287,11 @@
       <dependency>
         <groupId>io.gokafka</groupId>
         <artifactId>gokafka-transport-kafka</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-schema-formats</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

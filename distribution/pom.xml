@@ -46,6 +46,11 @@
       <artifactId>gokafka-transport-kafka</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-schema-formats</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <!--
@@ -55,7 +60,7 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <plugins>storage-file storage-rocksdb consensus-jgroups transport-grpc transport-kafka</plugins>
+    <plugins>storage-file storage-rocksdb consensus-jgroups transport-grpc transport-kafka schema-formats</plugins>
     <!-- The platform in the archive's name; "auto" is that of the JDK. -->
     <image.platform>auto</image.platform>
   </properties>

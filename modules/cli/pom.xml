@@ -53,5 +53,10 @@
       <artifactId>gokafka-tck</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-schema-formats</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -75,5 +75,10 @@
       <artifactId>gokafka-transport-kafka</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-schema-formats</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

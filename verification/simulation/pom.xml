@@ -35,6 +35,10 @@
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-transport-kafka</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-schema-formats</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

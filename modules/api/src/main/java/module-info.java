@@ -10,6 +10,7 @@
  *   <li>{@code io.gokafka.api.consensus}: the consensus SPI;
  *   <li>{@code io.gokafka.api.transport}: the transport SPI, both ends of a connection;
  *   <li>{@code io.gokafka.api.source}: the SPI of the clusters that links copy from;
+ *   <li>{@code io.gokafka.api.schema}: the SPI of schema formats;
  *   <li>{@code io.gokafka.api.security}: users, rights and quotas, and {@code io.gokafka.api.tls}: TLS for plugins;
  *   <li>{@code io.gokafka.api.request}: what a transport asks of a broker, and the answers.
  * </ul>
@@ -22,6 +23,7 @@ module io.gokafka.api {
     exports io.gokafka.api.consensus;
     exports io.gokafka.api.record;
     exports io.gokafka.api.request;
+    exports io.gokafka.api.schema;
     exports io.gokafka.api.security;
     exports io.gokafka.api.source;
     exports io.gokafka.api.storage;
@@ -30,4 +32,5 @@ module io.gokafka.api {
     exports io.gokafka.api.transport;
 
     uses io.gokafka.api.record.RecordCodec;
+    uses io.gokafka.api.schema.SchemaFormat;
 }

@@ -21,6 +21,7 @@ module io.gokafka.broker {
     exports io.gokafka.broker.plugin;
 
     uses io.gokafka.api.consensus.ConsensusProvider;
+    uses io.gokafka.api.schema.SchemaFormat;
     uses io.gokafka.api.source.SourceProvider;
     uses io.gokafka.api.storage.StorageProvider;
     uses io.gokafka.api.transport.ClientTransportProvider;

@@ -11,6 +11,7 @@ module io.gokafka.cli {
     requires io.gokafka.client;
     requires java.logging;
     requires java.management;
+    requires java.net.http; // schemas import
     requires jdk.management;
     requires jcommander;
     requires static org.jspecify;

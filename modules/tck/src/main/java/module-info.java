@@ -5,6 +5,7 @@
  *   <li>{@code io.gokafka.tck.storage}: the contracts of a storage, those for crashes among them, and a storage in memory;
  *   <li>{@code io.gokafka.tck.consensus}: the contract of a consensus;
  *   <li>{@code io.gokafka.tck.source}: the contract of a source, and a source in memory;
+ *   <li>{@code io.gokafka.tck.schema}: the contract of a schema format;
  *   <li>{@code io.gokafka.tck.transport}: the contract of a transport that has both ends.
  * </ul>
  *
@@ -18,11 +19,13 @@ module io.gokafka.tck {
 
     exports io.gokafka.tck.consensus;
     exports io.gokafka.tck.source;
+    exports io.gokafka.tck.schema;
     exports io.gokafka.tck.storage;
     exports io.gokafka.tck.transport;
 
     opens io.gokafka.tck.consensus;
     opens io.gokafka.tck.source;
+    opens io.gokafka.tck.schema;
     opens io.gokafka.tck.storage;
     opens io.gokafka.tck.transport;
 }

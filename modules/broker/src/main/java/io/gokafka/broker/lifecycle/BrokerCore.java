@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.Throttles;
+import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.transport.ClientTransport;
@@ -174,6 +175,7 @@ final class BrokerCore implements AutoCloseable {
         FeatureContext installed = new FeatureContext(kernel);
         lost.ifPresent(watch -> installed.provide(LostBrokersInService.class, watch));
         installed.provide(LocalResources.class, new LocalResources(directory.path(), plugins.sources()));
+        installed.provide(SchemaFormats.class, plugins.schemaFormats());
         features.install(installed);
         LostBrokerRequests.refuse(kernel);
 

@@ -4,6 +4,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Tls;
@@ -33,6 +34,7 @@ import java.util.function.Function;
  * @param transports the transports, in the order of the configuration
  * @param betweenBrokers the client's end of the first transport that has one
  * @param sources finds a source by name, when a link first needs it
+ * @param schemaFormats the schema formats, which are loaded at their first use
  * @param settings all settings, each known and allowed
  * @param keys the keys of all settings that there are
  */
@@ -42,6 +44,7 @@ record LoadedPlugins(
         List<TransportProvider> transports,
         ClientTransportProvider betweenBrokers,
         Function<String, SourceProvider> sources,
+        SchemaFormats schemaFormats,
         Settings settings,
         List<ConfigKey<?>> keys) {
 
@@ -71,6 +74,7 @@ record LoadedPlugins(
                 transports,
                 betweenBrokers(choice.transports(), plugins),
                 plugins::source,
+                plugins.schemaFormats(),
                 settings,
                 keys);
     }

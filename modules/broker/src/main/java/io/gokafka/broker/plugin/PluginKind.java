@@ -1,6 +1,7 @@
 package io.gokafka.broker.plugin;
 
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.ClientTransportProvider;
@@ -14,7 +15,9 @@ public enum PluginKind {
     /** The client's end of a transport; it lives in the same folder as the server's end. */
     CLIENT_TRANSPORT("client transport", "transport", ClientTransportProvider.class),
     /** Reads another cluster for a link; it lives in the folder of the transport whose protocol it speaks. */
-    SOURCE("source", "transport", SourceProvider.class);
+    SOURCE("source", "transport", SourceProvider.class),
+    /** A schema language. Formats live in the folders whose names begin with {@code schema-}. */
+    SCHEMA_FORMAT("schema format", "schema", SchemaFormat.class);
 
     private final String title;
     private final String folderPrefix;
@@ -43,6 +46,7 @@ public enum PluginKind {
             case TRANSPORT -> ((TransportProvider) provider).name();
             case CLIENT_TRANSPORT -> ((ClientTransportProvider) provider).name();
             case SOURCE -> ((SourceProvider) provider).name();
+            case SCHEMA_FORMAT -> ((SchemaFormat) provider).name();
         };
     }
 

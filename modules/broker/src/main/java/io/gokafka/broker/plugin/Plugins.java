@@ -2,6 +2,8 @@ package io.gokafka.broker.plugin;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.schema.SchemaFormat;
+import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.ClientTransportProvider;
@@ -121,6 +123,20 @@ public final class Plugins {
                 (SourceProvider) find(PluginKind.SOURCE, name).provider());
     }
 
+    /** The built-in schema formats, and those in the folders named {@code schema-*}. The folders are opened at the result's first use. */
+    public SchemaFormats schemaFormats() {
+        return SchemaFormats.of(
+                () -> Stream.concat(Stream.of(builtIn), folders.stream().filter(Plugins::holdsFormats))
+                        .flatMap(source -> source.plugins(PluginKind.SCHEMA_FORMAT).stream())
+                        .map(plugin -> (SchemaFormat) plugin.provider())
+                        .toList());
+    }
+
+    private static boolean holdsFormats(PluginSource source) {
+        return source instanceof PluginFolder folder
+                && folder.name().startsWith(PluginKind.SCHEMA_FORMAT.folderName(""));
+    }
+
     /** All plugins, by kind and name, and after them the folders that are broken. Opens every folder. */
     public List<PluginInfo> list() {
         return sources()
@@ -163,7 +179,8 @@ public final class Plugins {
     private FoundPlugin findAnywhere(PluginKind kind, String name) {
         List<FoundPlugin> all = new ArrayList<>();
         List<String> problems = new ArrayList<>();
-        sources().forEach(source -> {
+        // The libraries of the formats are large, and a broker's start must not open them.
+        sources().filter(source -> !isShippedFormats(source)).forEach(source -> {
             try {
                 all.addAll(source.plugins(kind));
             } catch (ConfigException e) {
@@ -175,6 +192,10 @@ public final class Plugins {
             throw unknown(kind, name, all, problems);
         }
         return only(found);
+    }
+
+    private static boolean isShippedFormats(PluginSource source) {
+        return source instanceof PluginFolder folder && folder.name().equals("schema-formats");
     }
 
     private Stream<PluginSource> sources() {

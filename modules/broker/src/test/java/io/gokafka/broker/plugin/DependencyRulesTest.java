@@ -66,7 +66,7 @@ final class DependencyRulesTest {
 
     @Test
     void nothingDependsOnAPlugin() {
-        assertTrue(PLUGINS.size() >= 4, "found " + PLUGINS);
+        assertTrue(PLUGINS.size() >= 4 && PLUGINS.contains("io.gokafka.schema.formats"), "found " + PLUGINS);
         REQUIRED.forEach((module, required) -> required.forEach(
                 other -> assertTrue(!PLUGINS.contains(other), module + " depends on the plugin " + other)));
     }

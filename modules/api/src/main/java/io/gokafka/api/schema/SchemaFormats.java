@@ -1,0 +1,70 @@
+package io.gokafka.api.schema;
+
+import io.gokafka.api.config.ConfigException;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Supplier;
+
+/** The installed schema formats, by name. No plugin is opened before the first call of a method. Safe for use by several threads. */
+public final class SchemaFormats {
+    private final Supplier<List<SchemaFormat>> installed;
+
+    private SchemaFormats(Supplier<List<SchemaFormat>> installed) {
+        this.installed = installed;
+    }
+
+    /**
+     * The formats of a supplier.
+     *
+     * @param installed called at each look-up, so it keeps what it has loaded. It throws {@link ConfigException} for a broken plugin.
+     */
+    public static SchemaFormats of(Supplier<List<SchemaFormat>> installed) {
+        return new SchemaFormats(installed);
+    }
+
+    /** The formats on the class path or module path of an application. Brokers and commands take the formats from their plugin folders. */
+    public static SchemaFormats onClassPath() {
+        return of(() -> ServiceLoader.load(SchemaFormat.class, SchemaFormat.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList());
+    }
+
+    /**
+     * The names of the formats, sorted.
+     *
+     * @throws SchemaException.UnknownFormat when a plugin is broken
+     */
+    public List<String> names() {
+        return load().stream().map(SchemaFormat::name).sorted().distinct().toList();
+    }
+
+    /**
+     * The format of a name, such as {@link SchemaFormat#AVRO}. Capitals matter.
+     *
+     * @throws SchemaException.UnknownFormat when no plugin or several plugins have the name, or a plugin is broken
+     */
+    public SchemaFormat get(String name) {
+        List<SchemaFormat> found =
+                load().stream().filter(format -> format.name().equals(name)).toList();
+        if (found.size() == 1) {
+            return found.getFirst();
+        }
+        if (found.size() > 1) {
+            throw new SchemaException.UnknownFormat(
+                    found.size() + " plugins offer the schema type " + name + ": remove all but one");
+        }
+        List<String> names = names();
+        throw new SchemaException.UnknownFormat("there is no schema type '" + name + "'; "
+                + (names.isEmpty()
+                        ? "the plugin schema-formats is not installed"
+                        : "available: " + String.join(", ", names)));
+    }
+
+    private List<SchemaFormat> load() {
+        try {
+            return installed.get();
+        } catch (ConfigException e) {
+            throw new SchemaException.UnknownFormat("the schema formats cannot be loaded: " + e.getMessage());
+        }
+    }
+}
