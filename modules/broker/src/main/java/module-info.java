@@ -4,6 +4,7 @@
  * <p>A record's way in: {@code request.ProduceHandler}, {@code partition.PartitionWriter}, {@code partition.Replica}, then consensus and
  * storage behind their SPIs. Its way out: {@code request.FetchHandler}, {@code partition.PartitionReader}.
  */
+@SuppressWarnings("module") // the command line is compiled after this module
 module io.gokafka.broker {
     requires transitive io.gokafka.api;
     requires com.google.gson;
@@ -19,6 +20,8 @@ module io.gokafka.broker {
     exports io.gokafka.broker.config;
     exports io.gokafka.broker.offline;
     exports io.gokafka.broker.plugin;
+    exports io.gokafka.broker.search to
+            io.gokafka.cli;
 
     uses io.gokafka.api.consensus.ConsensusProvider;
     uses io.gokafka.api.schema.SchemaFormat;

@@ -10,6 +10,7 @@ import io.gokafka.api.security.Right;
 import io.gokafka.broker.feature.management.survey.Denials;
 import io.gokafka.broker.feature.management.survey.Survey;
 import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.search.AnyCase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -8,6 +8,7 @@ import io.gokafka.api.RegexSize;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.search.AnyCase;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

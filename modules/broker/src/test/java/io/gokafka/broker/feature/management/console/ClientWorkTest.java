@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Session;
 import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.search.AnyCase;
 import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.util.Map;

@@ -1,10 +1,11 @@
-package io.gokafka.broker.feature.management.console;
+package io.gokafka.broker.search;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 
 /** Tells whether a text contains another in any case. The time is linear, whatever both texts are. Immutable. */
-final class AnyCase implements Predicate<String> {
+public final class AnyCase implements TextSearch {
     /** The JDK's search is faster as a rule, but its worst time is the product of both lengths. */
     private static final long MOST_JDK_STEPS = 1 << 24;
 
@@ -13,7 +14,8 @@ final class AnyCase implements Predicate<String> {
     /** For each length of a partial match, the length of the next shorter one (Knuth, Morris and Pratt). */
     private final int[] shorter;
 
-    AnyCase(String search) {
+    /** Looks for this text. */
+    public AnyCase(String search) {
         wanted = lower(search);
         shorter = new int[wanted.length() + 1];
         for (int i = 1; i < wanted.length(); i++) {
@@ -34,6 +36,21 @@ final class AnyCase implements Predicate<String> {
         return matched == wanted.length();
     }
 
+    @Override
+    public List<Hit> hits(String text, int most) {
+        String lower = lower(text);
+        List<Hit> hits = new ArrayList<>();
+        int matched = 0;
+        for (int i = 0; i < lower.length() && hits.size() < most && !wanted.isEmpty(); i++) {
+            matched = extended(matched, lower.charAt(i));
+            if (matched == wanted.length()) {
+                hits.add(new Hit(i + 1 - matched, i + 1));
+                matched = 0;
+            }
+        }
+        return hits;
+    }
+
     private int extended(int matched, char next) {
         int length = matched;
         while (length > 0 && wanted.charAt(length) != next) {
@@ -42,7 +59,7 @@ final class AnyCase implements Predicate<String> {
         return wanted.charAt(length) == next ? length + 1 : 0;
     }
 
-    /** The JDK takes quadratic time for a text of dotted capital Is or of capital sigmas. */
+    /** The JDK takes quadratic time for a text of dotted capital Is or of capital sigmas. Without the first, the length stays the same. */
     private static String lower(String text) {
         return text.replace('İ', 'i').replace('Σ', 'σ').replace('ς', 'σ').toLowerCase(Locale.ROOT);
     }

@@ -1,0 +1,114 @@
+package io.gokafka.broker.search;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.search.FieldCondition.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads a filter such as {@code customer.country = DE and total > 100}. {@code docs/console.md} has the syntax. For one use. */
+final class FilterParser {
+    private static final int MOST_CONDITIONS = 8;
+    private static final Pattern SPACE = Pattern.compile("\\s*");
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
+    private static final Pattern NAME = Pattern.compile("[^\\s.\\[\\]=!<>~\"'()]+");
+    private static final Pattern DOT = Pattern.compile("\\.");
+    private static final Pattern INDEX = Pattern.compile("\\[\\d{1,9}]");
+    private static final Pattern OPERATOR = Pattern.compile("==?|!=|<=?|>=?|~");
+    private static final Pattern WORD = Pattern.compile("[^\\s\"'=<>~]\\S*");
+    private static final Pattern AND = Pattern.compile("(?i)and\\b|&&");
+    private static final Pattern OR = Pattern.compile("(?i)or\\b|\\|\\|");
+
+    private final String text;
+    private int at;
+    private String token = "";
+    private int conditions;
+
+    private FilterParser(String text) {
+        this.text = text;
+    }
+
+    /** The alternatives of a filter. All conditions of one alternative must hold. A blank filter has no alternatives. */
+    static List<List<FieldCondition>> parse(String filter) {
+        return filter.isBlank() ? List.of() : new FilterParser(filter).alternatives();
+    }
+
+    private List<List<FieldCondition>> alternatives() {
+        List<List<FieldCondition>> alternatives = new ArrayList<>();
+        do {
+            List<FieldCondition> all = new ArrayList<>();
+            do {
+                all.add(condition());
+            } while (takesWord(AND));
+            alternatives.add(all);
+        } while (takesWord(OR));
+        if (at < text.length()) {
+            throw expected("'and' or 'or'; put a value with spaces into quotes");
+        }
+        return alternatives;
+    }
+
+    private FieldCondition condition() {
+        if (++conditions > MOST_CONDITIONS) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST, "a filter has up to " + MOST_CONDITIONS + " conditions; shorten it");
+        }
+        List<Step> path = new ArrayList<>();
+        boolean isField = takesWord(DOT);
+        path.add(name());
+        boolean isOnKey = !isField && token.equals("key");
+        if (isOnKey || (!isField && token.equals("value"))) {
+            path.clear();
+        }
+        while (takes(INDEX) || takes(DOT)) {
+            path.add(token.equals(".") ? name() : new Step.Index(Integer.parseInt(inner())));
+        }
+        if (!takesWord(OPERATOR)) {
+            throw expected("one of = != < <= > >= ~");
+        }
+        String operator = token;
+        boolean isQuoted = takesWord(QUOTED);
+        if (!isQuoted && !takes(WORD)) {
+            throw expected("a value");
+        }
+        return new FieldCondition(isOnKey, path, operator, isQuoted ? inner() : token, isQuoted);
+    }
+
+    private Step name() {
+        if (takes(QUOTED)) {
+            return new Step.Name(inner());
+        }
+        if (!takes(NAME)) {
+            throw expected("the name of a field");
+        }
+        return new Step.Name(token);
+    }
+
+    /** The last token without its quotes or brackets. */
+    private String inner() {
+        return token.substring(1, token.length() - 1);
+    }
+
+    private boolean takesWord(Pattern pattern) {
+        return takes(SPACE) && takes(pattern);
+    }
+
+    private boolean takes(Pattern pattern) {
+        Matcher matcher = pattern.matcher(text).region(at, text.length());
+        if (!matcher.lookingAt()) {
+            return false;
+        }
+        token = matcher.group();
+        at = matcher.end();
+        return true;
+    }
+
+    private RequestException expected(String what) {
+        return new RequestException(
+                ErrorCode.INVALID_REQUEST,
+                "at character " + (at + 1) + " the filter needs " + what
+                        + ". An example: customer.country = DE and total > 100");
+    }
+}

@@ -1,0 +1,112 @@
+package io.gokafka.broker.search;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gokafka.api.record.Header;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which records are wanted: those that contain a text, and whose JSON fields pass a filter. The time is linear in the size of a record.
+ *
+ * <p>Threading: immutable. The methods do CPU work, which a broker keeps off its virtual threads.
+ */
+public final class RecordSearch {
+    private static final int MAX_LENGTH = 256;
+    private static final int MOST_HITS = 50;
+
+    /** Where the text is searched for. */
+    public enum Part {
+        ALL,
+        KEY,
+        VALUE,
+        HEADERS
+    }
+
+    private final @Nullable TextSearch search;
+    private final Part in;
+    private final List<List<FieldCondition>> filter;
+
+    /**
+     * Makes a search.
+     *
+     * @param search a text in any case, or a regular expression of RE2; empty finds all records
+     * @param filter conditions on JSON fields, as {@code docs/console.md} describes them; empty passes all records
+     * @throws RequestException when the search or the filter is invalid or too long; the message says what to do
+     */
+    public RecordSearch(String search, boolean isRegex, Part in, String filter) {
+        if (search.length() > MAX_LENGTH || filter.length() > MAX_LENGTH) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    "a search and a filter have up to " + MAX_LENGTH + " characters each; shorten the longer one");
+        }
+        this.search = search.isEmpty() ? null : isRegex ? new RegexSearch(search) : new AnyCase(search);
+        this.in = in;
+        this.filter = FilterParser.parse(filter);
+    }
+
+    /** Whether every record is wanted. */
+    public boolean findsAll() {
+        return search == null && filter.isEmpty();
+    }
+
+    /**
+     * Whether a record is wanted. The key and the value are asked for only when they are needed, and perhaps several times.
+     *
+     * @param key gives the key's decoded form if it has one, else its bytes as UTF-8; null when there is no key
+     * @param value the same for the value
+     * @throws RequestException when a regular expression would run too long on this record
+     */
+    public boolean test(Supplier<@Nullable String> key, Supplier<@Nullable String> value, List<Header> headers) {
+        return contains(key, value, headers)
+                && (filter.isEmpty()
+                        || filter.stream()
+                                .anyMatch(all ->
+                                        all.stream().allMatch(each -> holds(each, each.isOnKey() ? key : value))));
+    }
+
+    /** Where the search finds something in the text of a key, a value or a header. */
+    public List<TextSearch.Hit> hits(Part part, String text) {
+        return search != null && looksAt(part) ? search.hits(text, MOST_HITS) : List.of();
+    }
+
+    /** The JSON values of a key or a value that meet a condition of the filter, as {@code $.items[1].sku}. */
+    public List<String> fields(Part part, String text) {
+        return filter.stream()
+                .flatMap(List::stream)
+                .filter(each -> part == (each.isOnKey() ? Part.KEY : Part.VALUE))
+                .flatMap(each -> each.matches(text, MOST_HITS).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The text of bytes that have no decoded form. */
+    public static @Nullable String text(byte @Nullable [] bytes) {
+        return bytes == null ? null : new String(bytes, UTF_8);
+    }
+
+    private boolean contains(Supplier<@Nullable String> key, Supplier<@Nullable String> value, List<Header> headers) {
+        return search == null
+                || (looksAt(Part.VALUE) && isIn(value.get()))
+                || (looksAt(Part.KEY) && isIn(key.get()))
+                || (looksAt(Part.HEADERS)
+                        && !headers.isEmpty()
+                        && headers.stream().anyMatch(header -> isIn(header.key()) || isIn(text(header.value()))));
+    }
+
+    private boolean isIn(@Nullable String text) {
+        return search != null && text != null && search.test(text);
+    }
+
+    private boolean looksAt(Part part) {
+        return in == Part.ALL || in == part;
+    }
+
+    private static boolean holds(FieldCondition condition, Supplier<@Nullable String> part) {
+        String text = part.get();
+        return text != null && !condition.matches(text, 1).isEmpty();
+    }
+}

@@ -1,0 +1,70 @@
+package io.gokafka.broker.search;
+
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import io.gokafka.api.RegexSize;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A regular expression of RE2, which takes linear time. An expression that would run long throws {@link RequestException}. */
+final class RegexSearch implements TextSearch {
+    private static final int MAX_PROGRAM = 500;
+
+    /** The size of a pattern times that of a text; about a second at worst. */
+    private static final long MAX_STEPS = 100_000_000;
+
+    /** The same for all hits in one text. The search for each hit may read to the end of the text. */
+    private static final long MAX_HIT_STEPS = 2_000_000;
+
+    private static final String TOO_LONG = "this regular expression would run too long; use smaller numbers in braces";
+
+    private final Pattern pattern;
+
+    RegexSearch(String expression) {
+        if (!RegexSize.isSafeToCompile(expression)) {
+            throw refused(TOO_LONG);
+        }
+        try {
+            pattern = Pattern.compile(expression);
+        } catch (PatternSyntaxException e) {
+            throw refused("this is no regular expression of RE2: " + e.getDescription()
+                    + "; correct it, or search for plain text");
+        }
+        if (pattern.programSize() > MAX_PROGRAM) {
+            throw refused(TOO_LONG);
+        }
+    }
+
+    @Override
+    public boolean test(String text) {
+        if (steps(text) > MAX_STEPS) {
+            throw refused("this regular expression would run too long on a record of " + text.length()
+                    + " characters; shorten it, or search for plain text");
+        }
+        return pattern.matcher(text).find();
+    }
+
+    @Override
+    public List<Hit> hits(String text, int most) {
+        long tries = steps(text) > MAX_STEPS ? 0 : Math.clamp(MAX_HIT_STEPS / Math.max(1, steps(text)), 1, most);
+        List<Hit> hits = new ArrayList<>();
+        Matcher matcher = pattern.matcher(text);
+        for (int i = 0; i < tries && matcher.find(); i++) {
+            if (matcher.end() > matcher.start()) {
+                hits.add(new Hit(matcher.start(), matcher.end()));
+            }
+        }
+        return hits;
+    }
+
+    private long steps(String text) {
+        return (long) text.length() * pattern.programSize();
+    }
+
+    private static RequestException refused(String why) {
+        return new RequestException(ErrorCode.INVALID_REGULAR_EXPRESSION, why);
+    }
+}

@@ -1,0 +1,5 @@
+/** Searches in records, and filters on their JSON fields. The console and {@code gokafka consume} share them, so both find the same records. */
+@NullMarked
+package io.gokafka.broker.search;
+
+import org.jspecify.annotations.NullMarked;
