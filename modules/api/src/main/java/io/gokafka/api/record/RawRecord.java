@@ -55,6 +55,11 @@ public final class RawRecord {
         return keySize == NULL ? null : bytes.slice(keyAt, keySize);
     }
 
+    /** The value's bytes, or null. */
+    public @Nullable ByteBuffer value() {
+        return valueSize == NULL ? null : bytes.slice(valueAt, valueSize);
+    }
+
     /** Whether it has no value: a tombstone in a compacted topic. */
     public boolean isTombstone() {
         return valueSize == NULL;

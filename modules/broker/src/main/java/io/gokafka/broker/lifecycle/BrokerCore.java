@@ -42,6 +42,7 @@ import io.gokafka.broker.partition.Background;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.partition.SchemaCheck;
 import io.gokafka.broker.partition.TableBudget;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.peer.LevelUpgrade;
@@ -179,8 +180,7 @@ final class BrokerCore implements AutoCloseable {
         features.install(installed);
         LostBrokerRequests.refuse(kernel);
 
-        PartitionHost host =
-                openPartitions(kernel, installed.find(TransactionCheck.class).orElse(TransactionCheck.NONE));
+        PartitionHost host = openPartitions(kernel, installed);
         startLogJobs(directory, host);
         startClusterJobs();
         for (Worker job : installed.jobs()) {
@@ -214,15 +214,16 @@ final class BrokerCore implements AutoCloseable {
                         running::fail));
     }
 
-    private PartitionHost openPartitions(KernelServices kernel, TransactionCheck transactions) {
+    private PartitionHost openPartitions(KernelServices kernel, FeatureContext installed) {
         PartitionServices services = new PartitionServices(
                 InstantSource.system(),
                 consensus::reachable,
                 config.retention().producerExpiration(),
                 Background.threads(),
                 space,
-                transactions,
-                TableBudget.ofHeap(Runtime.getRuntime().maxMemory()));
+                installed.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
+                TableBudget.ofHeap(Runtime.getRuntime().maxMemory()),
+                installed.find(SchemaCheck.class).orElse(SchemaCheck.NONE));
         PartitionFactory factory = new PartitionFactory(
                 storage, ConfigDescription.topicDefaults(config), services, kernel.internalTopics(), kernel.reports());
         parts.add("open partitions", this::closePartitions); // closed after the host that opens them

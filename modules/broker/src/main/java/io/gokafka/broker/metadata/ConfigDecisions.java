@@ -10,6 +10,7 @@ import io.gokafka.api.storage.LogConfig;
 import io.gokafka.broker.metadata.ClusterRecord.TopicConfigured;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.SchemaSettings;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class ConfigDecisions {
                     configs.put(change.name(), edited(TopicSetting.named(change.name()), change, configs));
             }
         }
-        TopicConfig.check(configs, state.level().includes(FeatureLevel.TOPIC_HINTS));
+        check(configs, state.level());
         Stream.concat(configs.keySet().stream(), topic.configs().keySet().stream())
                 .filter(name -> TopicSetting.isFollowedByLinks(name)
                         && !Objects.equals(configs.get(name), topic.configs().get(name)))
@@ -53,6 +54,14 @@ final class ConfigDecisions {
         return decision(
                 unchanged ? List.of() : List.of(new TopicConfigured(topic.id(), configs)),
                 new AlterTopicConfig.Result());
+    }
+
+    /** Refuses the settings of a topic that are wrong, or that a broker of the cluster may not know. */
+    static void check(Map<String, String> configs, FeatureLevel level) {
+        TopicConfig.check(configs, level.includes(FeatureLevel.TOPIC_HINTS));
+        if (configs.keySet().stream().anyMatch(SchemaSettings::contains)) {
+            level.require(FeatureLevel.SCHEMAS, "topics that demand a schema id");
+        }
     }
 
     static void checkNamedOnce(List<Change> changes) {

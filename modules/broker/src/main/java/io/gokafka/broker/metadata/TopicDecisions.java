@@ -15,8 +15,6 @@ import io.gokafka.broker.metadata.ClusterRecord.PartitionsAdded;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.metadata.ClusterRecord.TopicDeleted;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.topic.TopicConfig;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -40,7 +38,7 @@ final class TopicDecisions {
         int factor = request.assignments().isEmpty()
                 ? factor(request, defaults)
                 : replicas.getFirst().size();
-        TopicConfig.check(request.configs(), state.level().includes(FeatureLevel.TOPIC_HINTS));
+        ConfigDecisions.check(request.configs(), state.level());
         TopicCreated topic = new TopicCreated(request.name(), UUID.randomUUID(), factor, request.configs(), replicas);
         return request.validateOnly() ? Decision.unchanged(topic) : decision(List.of(topic), topic);
     }

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  * @param room whether the disk has space
  * @param transactions asks the coordinators of transactions
  * @param tables bounds the tables of all partitions together
+ * @param schemas checks the records of topics that demand a schema id
  */
 public record PartitionServices(
         InstantSource clock,
@@ -24,7 +25,20 @@ public record PartitionServices(
         Background background,
         Room room,
         TransactionCheck transactions,
-        TableBudget tables) {
+        TableBudget tables,
+        SchemaCheck schemas) {
+    /** Without a schema registry. */
+    public PartitionServices(
+            InstantSource clock,
+            Supplier<Set<BrokerId>> reachable,
+            Duration producerExpiration,
+            Background background,
+            Room room,
+            TransactionCheck transactions,
+            TableBudget tables) {
+        this(clock, reachable, producerExpiration, background, room, transactions, tables, SchemaCheck.NONE);
+    }
+
     /** Without a bound for the tables of all partitions together. */
     public PartitionServices(
             InstantSource clock,

@@ -109,6 +109,9 @@ public final class PartitionWriter {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "the batch belongs to a transaction, and the request names none");
         }
+        if (topic.schemas().isAnyOn() && !isRepetition(batch)) {
+            services.schemas().check(name.topic(), topic.schemas(), batch, wait);
+        }
         if (!services.room().takes(batch.sizeInBytes())) {
             throw new RequestException(
                     ErrorCode.DISK_FULL,
@@ -135,6 +138,15 @@ public final class PartitionWriter {
                         ? answer(hadByMore(proposal, topic.minInSync(), wait), appendTime, wait.plus(GRACE))
                         : answer(proposal.committed(), appendTime, wait);
         };
+    }
+
+    /** A batch that was appended must not be refused when it comes again, even if its schema was deleted meanwhile. */
+    private boolean isRepetition(RecordBatch batch) {
+        if (batch.producerId() == RecordBatch.NO_PRODUCER_ID) {
+            return false;
+        }
+        SequenceGate.Verdict verdict = gate.check(batch, tracker.producers()::get);
+        return verdict instanceof SequenceGate.Verdict.Appended || verdict instanceof SequenceGate.Verdict.InFlight;
     }
 
     private CompletableFuture<Proposal.Entry> hadByMore(Proposal proposal, int replicas, Duration wait) {

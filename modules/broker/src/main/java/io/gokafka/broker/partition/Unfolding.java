@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * Reads and decompresses batches. Large ones are handled on one platform thread: that bounds the memory, and a virtual thread would
  * keep its carrier from Raft.
  */
-final class Unfolding {
+public final class Unfolding {
     /** The most bytes that a batch may unfold to: twice the largest batch that there can be. */
     private static final int MAX_BYTES = KeyedRecords.MAX_UNFOLDED;
 
@@ -44,7 +44,7 @@ final class Unfolding {
      *
      * @throws InvalidBatchException when they cannot be read, or unfold to too much
      */
-    static <T> T of(RecordBatch batch, Function<RawRecords, T> look) {
+    public static <T> T of(RecordBatch batch, Function<RawRecords, T> look) {
         if (batch.compression() == Compression.NONE) {
             return look.apply(RawRecords.of(batch));
         }

@@ -19,6 +19,7 @@ import io.gokafka.broker.config.RetentionKeys;
 import io.gokafka.broker.hosting.MissingFeature;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.topic.SchemaSettings;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.ArrayList;
@@ -75,6 +76,8 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
         TopicConfig config = TopicConfig.of(topic.configs(), brokerDefaults);
         TopicConfig unset = TopicConfig.of(Map.of(), brokerDefaults);
         return TopicSetting.all().stream()
+                .filter(setting -> !SchemaSettings.isAlias(setting.name())
+                        || topic.configs().containsKey(setting.name()))
                 .map(setting -> entry(
                         setting.name(),
                         setting.type(),

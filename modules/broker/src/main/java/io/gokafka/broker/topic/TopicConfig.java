@@ -17,6 +17,7 @@ import java.util.Map;
  * @param cleanup what becomes of old records
  * @param compaction when it is compacted, if it is
  * @param compression what clients are told of how it is compressed; producers alone decide it
+ * @param schemas whether its keys and values need a schema id
  */
 public record TopicConfig(
         LogConfig log,
@@ -26,7 +27,8 @@ public record TopicConfig(
         Timestamps timestamps,
         Cleanup cleanup,
         Compaction compaction,
-        String compression) {
+        String compression,
+        SchemaDemands schemas) {
     /** As producers have sent it. */
     static final String BY_PRODUCER = "producer";
 
@@ -107,7 +109,15 @@ public record TopicConfig(
     /** A broker's defaults; what it has no configuration for is as in Apache Kafka. */
     public static TopicConfig defaults(LogConfig log, int maxBatchBytes, Retention retention) {
         return new TopicConfig(
-                log, maxBatchBytes, 1, retention, Timestamps.DEFAULT, Cleanup.DELETE, Compaction.DEFAULT, BY_PRODUCER);
+                log,
+                maxBatchBytes,
+                1,
+                retention,
+                Timestamps.DEFAULT,
+                Cleanup.DELETE,
+                Compaction.DEFAULT,
+                BY_PRODUCER,
+                SchemaDemands.NONE);
     }
 
     /**
@@ -154,7 +164,7 @@ public record TopicConfig(
      */
     public static void check(Map<String, String> configs, boolean noEarlierBrokers) {
         configs.keySet().forEach(TopicSetting::named);
-        of(configs, defaults(LogConfig.DEFAULT, 1, Retention.DEFAULT));
+        SchemaSettings.checkAliases(configs, of(configs, defaults(LogConfig.DEFAULT, 1, Retention.DEFAULT)));
         configs.forEach((name, value) -> {
             if (!noEarlierBrokers && !TopicSetting.isKnownToEarlierBrokers(name, value)) {
                 throw invalid("topic setting '" + name + "' cannot be kept with the value '" + value
@@ -170,38 +180,45 @@ public record TopicConfig(
 
     TopicConfig with(LogConfig newLog) {
         return new TopicConfig(
-                newLog, maxBatchBytes, minInSync, retention, timestamps, cleanup, compaction, compression);
+                newLog, maxBatchBytes, minInSync, retention, timestamps, cleanup, compaction, compression, schemas);
     }
 
     TopicConfig with(Retention newRetention) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, newRetention, timestamps, cleanup, compaction, compression);
+                log, maxBatchBytes, minInSync, newRetention, timestamps, cleanup, compaction, compression, schemas);
     }
 
     TopicConfig with(Timestamps newTimestamps) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, retention, newTimestamps, cleanup, compaction, compression);
+                log, maxBatchBytes, minInSync, retention, newTimestamps, cleanup, compaction, compression, schemas);
     }
 
     TopicConfig withMaxBatchBytes(int bytes) {
-        return new TopicConfig(log, bytes, minInSync, retention, timestamps, cleanup, compaction, compression);
+        return new TopicConfig(log, bytes, minInSync, retention, timestamps, cleanup, compaction, compression, schemas);
     }
 
     TopicConfig withMinInSync(int replicas) {
-        return new TopicConfig(log, maxBatchBytes, replicas, retention, timestamps, cleanup, compaction, compression);
+        return new TopicConfig(
+                log, maxBatchBytes, replicas, retention, timestamps, cleanup, compaction, compression, schemas);
     }
 
     TopicConfig with(Cleanup newCleanup) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, retention, timestamps, newCleanup, compaction, compression);
+                log, maxBatchBytes, minInSync, retention, timestamps, newCleanup, compaction, compression, schemas);
     }
 
     TopicConfig with(Compaction newCompaction) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, retention, timestamps, cleanup, newCompaction, compression);
+                log, maxBatchBytes, minInSync, retention, timestamps, cleanup, newCompaction, compression, schemas);
     }
 
     TopicConfig withCompression(String told) {
-        return new TopicConfig(log, maxBatchBytes, minInSync, retention, timestamps, cleanup, compaction, told);
+        return new TopicConfig(
+                log, maxBatchBytes, minInSync, retention, timestamps, cleanup, compaction, told, schemas);
+    }
+
+    TopicConfig with(SchemaDemands demands) {
+        return new TopicConfig(
+                log, maxBatchBytes, minInSync, retention, timestamps, cleanup, compaction, compression, demands);
     }
 }

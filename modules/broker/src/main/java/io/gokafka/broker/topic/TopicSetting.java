@@ -66,7 +66,8 @@ public record TopicSetting(
                                 TopicSettings.EFFECTIVE.stream()
                                         .map(TopicSetting::name)
                                         .toList())
-                        + ", and those that only tune Apache Kafka"));
+                        + ", confluent.{key,value}.schema.validation, confluent.{key,value}.subject.name.strategy,"
+                        + " and those that only tune Apache Kafka"));
     }
 
     /**

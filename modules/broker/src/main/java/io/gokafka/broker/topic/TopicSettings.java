@@ -157,8 +157,9 @@ final class TopicSettings {
                     "unclean.leader.election.enable",
                     "Whether a replica without all that was acknowledged leads when no other is there: only when an operator asks for it."));
 
-    /** With those that have no effect; by name. */
-    static final List<TopicSetting> ALL = Stream.concat(EFFECTIVE.stream(), TopicHints.ALL.stream())
+    /** With those for schemas, and those that have no effect; by name. */
+    static final List<TopicSetting> ALL = Stream.of(EFFECTIVE, SchemaSettings.ALL, TopicHints.ALL)
+            .flatMap(List::stream)
             .sorted(Comparator.comparing(TopicSetting::name))
             .toList();
 

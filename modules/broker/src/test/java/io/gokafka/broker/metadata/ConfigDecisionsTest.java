@@ -16,6 +16,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,15 @@ final class ConfigDecisionsTest {
 
     private RequestException refusal(Change... changes) {
         return assertThrows(RequestException.class, () -> decide(false, changes));
+    }
+
+    @Test
+    void schemaIdsCanBeDemandedOnlyWhenAllBrokersWouldCheckThem() {
+        Map<String, String> demand = Map.of("confluent.value.schema.validation", "true");
+        RequestException early =
+                assertThrows(RequestException.class, () -> ConfigDecisions.check(demand, FeatureLevel.LINKS));
+        assertEquals(ErrorCode.UNSUPPORTED, early.code());
+        ConfigDecisions.check(demand, FeatureLevel.SCHEMAS);
     }
 
     @Test

@@ -81,13 +81,28 @@ final class PartitionWorld implements AutoCloseable {
     }
 
     private PartitionWorld(boolean leads, Supplier<Storage> disk, TransactionCheck transactions, TableBudget tables) {
+        this(leads, disk, transactions, tables, SchemaCheck.NONE);
+    }
+
+    private PartitionWorld(
+            boolean leads,
+            Supplier<Storage> disk,
+            TransactionCheck transactions,
+            TableBudget tables,
+            SchemaCheck schemas) {
         this.services = new PartitionServices(
-                () -> now, () -> reachable, FORGOTTEN_AFTER, new Hurried(), room, transactions, tables);
+                () -> now, () -> reachable, FORGOTTEN_AFTER, new Hurried(), room, transactions, tables, schemas);
         this.disk = disk;
         this.leads = leads;
         this.storage = disk.get();
         this.partition = create();
         this.group = open(leads);
+    }
+
+    /** As leader, on a broker with a schema registry. */
+    static PartitionWorld checkedBy(SchemaCheck schemas) {
+        return new PartitionWorld(
+                true, new MemoryDisk()::open, TransactionCheck.NONE, TableBudget.unbounded(), schemas);
     }
 
     /** The same as a partition that the metadata calls a copy. */

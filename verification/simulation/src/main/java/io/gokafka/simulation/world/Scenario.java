@@ -1,6 +1,7 @@
 package io.gokafka.simulation.world;
 
 import io.gokafka.api.storage.LogConfig;
+import io.gokafka.broker.topic.SchemaDemands;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.raft.RaftSettings;
 import java.time.Duration;
@@ -96,7 +97,8 @@ public record Scenario(
                 new TopicConfig.Timestamps(false, Long.MAX_VALUE, Long.MAX_VALUE),
                 TopicConfig.Cleanup.DELETE,
                 TopicConfig.Compaction.DEFAULT,
-                "producer");
+                "producer",
+                SchemaDemands.NONE);
     }
 
     /** Whether a kind of trouble may happen. */

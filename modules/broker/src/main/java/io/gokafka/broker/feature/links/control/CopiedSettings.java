@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.links.control;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.source.SourceTopics;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.topic.SchemaSettings;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
  * A source topic's settings as a copy gets them. The source's defaults are copied too, because this cluster's retention may be shorter.
  *
  * @param followed the settings that the copy has for as long as it is a copy
- * @param leftOut the settings that this cluster refuses, as {@code name=value}
+ * @param leftOut the settings that this cluster refuses, and those that demand a schema id, as {@code name=value}
  */
 record CopiedSettings(Map<String, String> followed, List<String> leftOut) {
     private static final String MIN_IN_SYNC = "min.insync.replicas";
@@ -32,7 +33,8 @@ record CopiedSettings(Map<String, String> followed, List<String> leftOut) {
             if (!isFollowed && !source.overridden().contains(name)) {
                 return;
             }
-            if (!isAllowed(name, value)) {
+            // Producers would be refused after the promotion unless this cluster's registry had the source's ids.
+            if (!isAllowed(name, value) || SchemaSettings.contains(name)) {
                 leftOut.add(Printable.text(name + "=" + value));
             } else if (isFollowed) {
                 followed.put(name, value);

@@ -13,6 +13,7 @@ import io.gokafka.api.source.SourceReader;
 import io.gokafka.api.source.SourceTopics;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.topic.SchemaSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,8 +111,10 @@ final class LinkCheck {
                                 .leftOut()
                                 .forEach(setting -> leftOut.computeIfAbsent(setting, _ -> new TreeSet<>())
                                         .add(topic))));
-        leftOut.forEach((setting, topics) -> notes.add(
-                "The setting " + setting + " is not supported, and is left out for " + Refusals.some(topics) + "."));
+        leftOut.forEach((setting, topics) -> notes.add("The setting " + setting
+                + (SchemaSettings.contains(setting.substring(0, setting.indexOf('=')))
+                        ? " is left out for " + Refusals.some(topics) + ". Set it after 'gokafka schemas import'."
+                        : " is not supported, and is left out for " + Refusals.some(topics) + ".")));
     }
 
     private List<CheckLink.Topic> measure(List<SourceTopics.Topic> topics) {

@@ -90,6 +90,14 @@ final class LinkPoliciesTest {
     }
 
     @Test
+    void aCopyDoesNotDemandTheSchemaIdsOfItsSource() {
+        String name = "confluent.value.schema.validation";
+        assertEquals(
+                new CopiedSettings(Map.of(), List.of(name + "=true")),
+                CopiedSettings.of(new SourceTopics.Settings(Map.of(name, "true"), Set.of(name))));
+    }
+
+    @Test
     void noAclIsCopiedWithoutTheDenials() {
         Acl allow = Acl.allow("ann", Operation.READ, ResourceType.TOPIC, "*");
         assertEquals(
