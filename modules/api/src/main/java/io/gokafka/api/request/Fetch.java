@@ -95,7 +95,8 @@ public record Fetch(
      * @param highWatermark the offset after the last committed record; -1 after a failure
      * @param logStartOffset the first offset that there is; -1 after a failure
      * @param records whole batches, the control batches of transactions among them; may be empty
-     * @param lastStableOffset the offset up to which all transactions have ended, at most the high watermark; -1 after a failure
+     * @param lastStableOffset the offset up to which all transactions have ended and all records are due ({@code delivery.delay.ms}), at most
+     *     the high watermark; -1 after a failure
      * @param aborted with {@link Isolation#READ_COMMITTED}, the aborted transactions that have records among these, by their first offsets;
      *     some may have none
      */

@@ -59,6 +59,7 @@ final class ConfigDecisions {
     /** Refuses the settings of a topic that are wrong, or that a broker of the cluster may not know. */
     static void check(Map<String, String> configs, FeatureLevel level) {
         TopicConfig.check(configs, level.includes(FeatureLevel.TOPIC_HINTS));
+        DelayRules.check(configs, level);
         if (configs.keySet().stream().anyMatch(SchemaSettings::contains)) {
             level.require(FeatureLevel.SCHEMAS, "topics that demand a schema id");
         }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -41,6 +42,7 @@ final class Compaction {
     private final StateTracker tracker;
     private final PartitionServices services;
     private final boolean canCompact;
+    private final LongSupplier dueOffset;
     private final ReentrantLock cleaning = new ReentrantLock();
     private volatile boolean closed;
     private volatile boolean waitsForSpace;
@@ -50,12 +52,19 @@ final class Compaction {
      * Of a replica.
      *
      * @param canCompact whether its storage can
+     * @param dueOffset the first record that is not due. Such a record is not compacted, and replaces no earlier record
      */
-    Compaction(Replica replica, StateTracker tracker, PartitionServices services, boolean canCompact) {
+    Compaction(
+            Replica replica,
+            StateTracker tracker,
+            PartitionServices services,
+            boolean canCompact,
+            LongSupplier dueOffset) {
         this.replica = replica;
         this.tracker = tracker;
         this.services = services;
         this.canCompact = canCompact;
+        this.dueOffset = dueOffset;
     }
 
     /**
@@ -81,9 +90,9 @@ final class Compaction {
         long now = services.clock().millis();
         Optional<CompactionMark> usual = lastIndexBelow(marked) > compacted()
                 ? Optional.empty()
-                : CompactionPolicy.next(view(marked), history, config.compaction(), producersKept, now);
+                : CompactionPolicy.next(view(marked), history, config.effectiveCompaction(), producersKept, now);
         return usual.isEmpty() && tracker.budget().isShortOfRoomForAborted()
-                ? CompactionPolicy.urgent(view(marked), history, config.compaction(), producersKept, now)
+                ? CompactionPolicy.urgent(view(marked), history, config.effectiveCompaction(), producersKept, now)
                 : usual;
     }
 
@@ -117,7 +126,8 @@ final class Compaction {
         long oldest = log.entryAtOffset(Math.max(marked, start))
                 .map(EntryPosition::maxTimestamp)
                 .orElse(-1L);
-        return new CompactionPolicy.View(log.segments(), start, stable, heldByAll(), oldest);
+        return new CompactionPolicy.View(
+                log.segments(), start, Math.min(stable, dueOffset.getAsLong()), heldByAll(), oldest);
     }
 
     /** The offset below which every replica of the group is known to have the log; 0 when one is not known of. */

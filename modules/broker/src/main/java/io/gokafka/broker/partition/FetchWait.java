@@ -44,7 +44,7 @@ public final class FetchWait implements AutoCloseable {
 
         /**
          * Bytes that were counted early, before the mark, are missing here: so a record counts for a byte at least. What belongs to a transaction
-         * counts when that has ended, with all that was held back by it.
+         * counts when that has ended, with all that was held back by it. Delayed records count when they are due.
          */
         long growth() {
             PartitionReader reader = partition.reader();
@@ -52,7 +52,7 @@ public final class FetchWait implements AutoCloseable {
             if (now == end) {
                 return 0;
             }
-            boolean heldBack = isolation == Isolation.READ_COMMITTED && end < highWatermark;
+            boolean heldBack = end < highWatermark;
             return heldBack ? ANY : Math.max(reader.committedBytes() - bytes, now - end);
         }
 
@@ -102,11 +102,24 @@ public final class FetchWait implements AutoCloseable {
     public void await(long bytes) throws InterruptedException {
         while (!over) {
             wakeUp.reset();
+            long wakeAt = nextDueOrDeadline();
             if (watched.stream().anyMatch(Watched::hasChanged) || growth() >= bytes) {
                 return;
             }
-            over = !wakeUp.await(deadline);
+            over = !wakeUp.await(wakeAt) && wakeAt == deadline;
         }
+    }
+
+    private long nextDueOrDeadline() {
+        long sleep = Long.MAX_VALUE;
+        for (Watched each : watched) {
+            sleep = Math.min(sleep, each.partition.reader().nanosUntilDue());
+        }
+        if (sleep == Long.MAX_VALUE) {
+            return deadline;
+        }
+        long now = System.nanoTime();
+        return sleep < deadline - now ? now + sleep : deadline;
     }
 
     /**

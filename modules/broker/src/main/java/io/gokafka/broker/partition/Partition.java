@@ -6,6 +6,7 @@ import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
@@ -52,8 +53,9 @@ public final class Partition implements HostedPartition {
         this.copy = new CopyWriter(name, replica, tracker, services);
         this.writer = new PartitionWriter(name, replica, tracker, services, () -> this.config, copy);
         this.reader = new PartitionReader(replica, tracker, services.clock());
+        this.reader.delayBy(config.timestamps().deliveryDelayMillis());
         this.deletion = new RecordDeletion(replica, tracker, services);
-        this.compaction = new Compaction(replica, tracker, services, canCompact);
+        this.compaction = new Compaction(replica, tracker, services, canCompact, this::dueOffset);
     }
 
     /**
@@ -134,6 +136,7 @@ public final class Partition implements HostedPartition {
     @Override
     public void reconfigure(TopicConfig newConfig) {
         config = newConfig;
+        reader.delayBy(newConfig.timestamps().deliveryDelayMillis());
         replica.log().reconfigure(newConfig.effectiveLog());
     }
 
@@ -180,12 +183,18 @@ public final class Partition implements HostedPartition {
     public void maintain() {
         tracker.forgetSilent(services.clock().millis(), producerExpiration());
         TopicConfig topic = config;
+        long due = dueOffset(); // on followers too, so that a new leader knows which records were due already
         if (topic.cleanup().deletes() && !copy.isReadOnly()) { // a copy starts where its source starts
-            deletion.enforce(topic.retention());
+            deletion.enforce(topic.effectiveRetention(), due);
         }
         compaction.decide(topic);
         compaction.shedAborted(() -> config.effectiveLog());
         trim.run();
+    }
+
+    /** The offset up to which records are committed, and are not held back by the topic's delay. */
+    private long dueOffset() {
+        return reader.end(Isolation.READ_UNCOMMITTED);
     }
 
     private Duration producerExpiration() {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Reads one partition, never beyond the high watermark nor before its start.
+ * Reads one partition, never beyond the high watermark nor before its start. Records that the topic's delay holds back are not read.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -36,6 +36,7 @@ public final class PartitionReader {
     private final OffsetSearch search;
     private final CheckedOffsets checked;
     private final NextRecord nextRecord;
+    private final DeliveryDelay delay;
 
     /** Reads a replica that starts where its log does, and has no transactions. */
     public PartitionReader(Replica replica) {
@@ -48,6 +49,20 @@ public final class PartitionReader {
         this.search = new OffsetSearch(replica, view::logStart);
         this.checked = new CheckedOffsets(clock, replica.log().bounds().endOffset());
         this.nextRecord = new NextRecord(replica.log(), view::compactedTo);
+        this.delay = new DeliveryDelay(replica, view::logStart, clock);
+    }
+
+    /** Sets the topic's {@code delivery.delay.ms}; 0 for no delay. */
+    void delayBy(long millis) {
+        delay.set(millis);
+    }
+
+    /**
+     * How long a reader may sleep before {@link #end} moves without a commit, in nanoseconds. It is {@code Long.MAX_VALUE} when the delay holds
+     * no record back. Call this method before {@code end}, so that no record becomes due unnoticed between the two calls.
+     */
+    public long nanosUntilDue() {
+        return delay.nanosUntilDue();
     }
 
     /** The offset after the last committed entry. */
@@ -60,9 +75,9 @@ public final class PartitionReader {
         return view.stableOffset(highWatermark());
     }
 
-    /** The offset up to which a reader may read: the high watermark, or the last stable offset. */
+    /** The offset up to which a reader may read: the high watermark, the last stable offset, or the first record that is not due. */
     public long end(Isolation isolation) {
-        return isolation == Isolation.READ_COMMITTED ? lastStableOffset() : highWatermark();
+        return delay.within(isolation == Isolation.READ_COMMITTED ? lastStableOffset() : highWatermark());
     }
 
     /** The first offset that there is for clients. */
@@ -90,7 +105,16 @@ public final class PartitionReader {
     /** The same up to the {@link #end} of an isolation. */
     public LogSlice read(long offset, int maxBytes, Isolation isolation) {
         checkRange(offset);
-        long limit = end(isolation);
+        return readBelow(end(isolation), offset, maxBytes, isolation);
+    }
+
+    /** The same up to the high watermark, whatever the topic's delay. The result is not for consumers. */
+    public LogSlice readIgnoringDelay(long offset, int maxBytes) {
+        checkRange(offset);
+        return readBelow(highWatermark(), offset, maxBytes, Isolation.READ_UNCOMMITTED);
+    }
+
+    private LogSlice readBelow(long limit, long offset, int maxBytes, Isolation isolation) {
         LogBounds bounds = replica.log().bounds();
         if (offset >= limit) {
             return LogSlice.EMPTY; // a replica may know a lower high watermark than another that the client read from

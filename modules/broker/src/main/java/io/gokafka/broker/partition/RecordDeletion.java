@@ -87,18 +87,18 @@ final class RecordDeletion {
         return false;
     }
 
-    /** Deletes what a topic's retention says, if this replica leads; it is done when the entry is committed, later. */
-    void enforce(TopicConfig.Retention retention) {
+    /**
+     * Deletes what a topic's retention says, if this replica leads; it is done when the entry is committed, later.
+     *
+     * @param limit no record from this offset on is deleted; at most the high watermark
+     */
+    void enforce(TopicConfig.Retention retention, long limit) {
         if (!replica.isLeaderReady() || !underway.isDone()) {
             return;
         }
         long start = tracker.logStart();
-        long newStart = RetentionRules.start(
-                replica.log().segments(),
-                replica.highWatermark().offset(),
-                retention,
-                this::hasRecords,
-                clock.millis());
+        long newStart =
+                RetentionRules.start(replica.log().segments(), limit, retention, this::hasRecords, clock.millis());
         if (newStart > start) {
             LOG.log(
                     Level.INFO,

@@ -118,7 +118,7 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
                     reader.highWatermark(),
                     startOffset,
                     slice,
-                    reader.lastStableOffset(),
+                    reader.end(Isolation.READ_COMMITTED),
                     aborted(reader, request.isolation(), wanted.offset(), slice));
         } catch (RuntimeException e) {
             Failure failure = failures.toRequestException(e).failure();

@@ -52,10 +52,33 @@ public record TopicConfig(
      * @param logAppendTime whether the leader replaces the producer's by the time of the append
      * @param maxBehindMillis how far a producer's may lie in the past
      * @param maxAheadMillis how far a producer's may lie in the future
+     * @param deliveryDelayMillis how long after its timestamp a record is hidden from consumers; 0 for no delay
      */
-    public record Timestamps(boolean logAppendTime, long maxBehindMillis, long maxAheadMillis) {
+    public record Timestamps(
+            boolean logAppendTime, long maxBehindMillis, long maxAheadMillis, long deliveryDelayMillis) {
         /** The producer's, at most an hour in the future: Apache Kafka's default. */
         public static final Timestamps DEFAULT = new Timestamps(false, Long.MAX_VALUE, 3_600_000L);
+
+        /** Without a delay. */
+        public Timestamps(boolean logAppendTime, long maxBehindMillis, long maxAheadMillis) {
+            this(logAppendTime, maxBehindMillis, maxAheadMillis, 0);
+        }
+
+        Timestamps withLogAppendTime(boolean isOn) {
+            return new Timestamps(isOn, maxBehindMillis, maxAheadMillis, deliveryDelayMillis);
+        }
+
+        Timestamps withMaxBehind(long millis) {
+            return new Timestamps(logAppendTime, millis, maxAheadMillis, deliveryDelayMillis);
+        }
+
+        Timestamps withMaxAhead(long millis) {
+            return new Timestamps(logAppendTime, maxBehindMillis, millis, deliveryDelayMillis);
+        }
+
+        Timestamps withDeliveryDelay(long millis) {
+            return new Timestamps(logAppendTime, maxBehindMillis, maxAheadMillis, millis);
+        }
     }
 
     /** What becomes of old records; at least one of the two. */
@@ -137,7 +160,33 @@ public record TopicConfig(
                     + ", more than 'max.compaction.lag.ms', which is " + lags.maxLagMillis()
                     + ": lower the first or raise the second");
         }
+        if (config.timestamps().deliveryDelayMillis() > 0
+                && !config.timestamps().logAppendTime()) {
+            throw invalid(
+                    "topic setting '" + TopicSetting.DELIVERY_DELAY + "' counts from the time at which a record is"
+                            + " appended: set message.timestamp.type=LogAppendTime as well, or remove the delay");
+        }
         return config;
+    }
+
+    /** The retention, with ages counted from the time at which a record is due. */
+    public Retention effectiveRetention() {
+        return retention.maxAgeMillis() == Retention.FOREVER
+                ? retention
+                : new Retention(plusDelay(retention.maxAgeMillis()), retention.maxBytes());
+    }
+
+    /** The settings of compaction, with lags counted from the time at which a record is due. */
+    public Compaction effectiveCompaction() {
+        return new Compaction(
+                compaction.minDirtyRatio(),
+                plusDelay(compaction.minLagMillis()),
+                plusDelay(compaction.maxLagMillis()),
+                compaction.tombstoneMillis());
+    }
+
+    private long plusDelay(long millis) {
+        return millis + Math.min(timestamps.deliveryDelayMillis(), Long.MAX_VALUE - millis);
     }
 
     /**

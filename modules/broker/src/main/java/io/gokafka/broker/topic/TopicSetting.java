@@ -29,6 +29,9 @@ public record TopicSetting(
         String documentation,
         Function<TopicConfig, String> text,
         BiFunction<TopicConfig, String, TopicConfig> change) {
+    /** The name of the delay for a whole topic. Apache Kafka has no such setting. */
+    public static final String DELIVERY_DELAY = "delivery.delay.ms";
+
     private static final String MAX_MESSAGE_BYTES = "max.message.bytes";
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+");
     private static final Pattern SPACE = Pattern.compile("\\s*,\\s*");
@@ -44,6 +47,7 @@ public record TopicSetting(
      */
     static boolean isKnownToEarlierBrokers(String name, String value) {
         return switch (name) {
+            case DELIVERY_DELAY -> false;
             case "preallocate" -> value.strip().equals("false");
             case "segment.bytes" -> TopicSettings.isAtMost(TopicSettings.LARGEST_SEGMENT, value);
             case "max.message.bytes" -> TopicSettings.isAtMost(TopicSettings.LARGEST_BATCH, value);

@@ -6,7 +6,6 @@ import io.gokafka.api.storage.LogConfig;
 import io.gokafka.broker.topic.TopicConfig.Cleanup;
 import io.gokafka.broker.topic.TopicConfig.Compaction;
 import io.gokafka.broker.topic.TopicConfig.Retention;
-import io.gokafka.broker.topic.TopicConfig.Timestamps;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -25,6 +24,8 @@ final class TopicSettings {
 
     /** The same of a batch. */
     static final long LARGEST_BATCH = 32 << 20;
+
+    private static final Duration LONGEST_DELAY = Duration.ofDays(365);
 
     private static final Set<String> COMPRESSIONS =
             Set.of(TopicConfig.BY_PRODUCER, "uncompressed", "gzip", "snappy", "lz4", "zstd");
@@ -58,6 +59,14 @@ final class TopicSettings {
                                     c.compaction().maxLagMillis(),
                                     millis))),
             time(
+                            TopicSetting.DELIVERY_DELAY,
+                            0,
+                            LONGEST_DELAY.toMillis(),
+                            "Consumers get a record only this long after it was appended. Needs message.timestamp.type=LogAppendTime.")
+                    .of(
+                            c -> c.timestamps().deliveryDelayMillis(),
+                            (c, millis) -> c.with(c.timestamps().withDeliveryDelay(millis))),
+            time(
                             "max.compaction.lag.ms",
                             1,
                             "A record is compacted after so long, however little there is to compact; a segment is"
@@ -82,17 +91,11 @@ final class TopicSettings {
             time("message.timestamp.after.max.ms", 0, "How far a record's timestamp may lie in the future.")
                     .of(
                             c -> c.timestamps().maxAheadMillis(),
-                            (c, millis) -> c.with(new Timestamps(
-                                    c.timestamps().logAppendTime(),
-                                    c.timestamps().maxBehindMillis(),
-                                    millis))),
+                            (c, millis) -> c.with(c.timestamps().withMaxAhead(millis))),
             time("message.timestamp.before.max.ms", 0, "How far a record's timestamp may lie in the past.")
                     .of(
                             c -> c.timestamps().maxBehindMillis(),
-                            (c, millis) -> c.with(new Timestamps(
-                                    c.timestamps().logAppendTime(),
-                                    millis,
-                                    c.timestamps().maxAheadMillis()))),
+                            (c, millis) -> c.with(c.timestamps().withMaxBehind(millis))),
             new TopicSetting(
                     "message.timestamp.type",
                     DescribeConfig.Type.STRING,
@@ -215,23 +218,26 @@ final class TopicSettings {
     }
 
     private static Numeric time(String name, long min, String documentation) {
+        return time(name, min, Long.MAX_VALUE, documentation);
+    }
+
+    private static Numeric time(String name, long min, long max, String documentation) {
         return new Numeric(
                 name,
                 DescribeConfig.Type.LONG,
                 min,
-                Long.MAX_VALUE,
+                max,
                 documentation,
                 text -> Quantities.duration(text).toMillis());
     }
 
     private static TopicConfig timestampType(TopicConfig config, String text) {
-        Timestamps now = config.timestamps();
         boolean append = switch (text) {
             case "LogAppendTime" -> true;
             case "CreateTime" -> false;
             default -> throw new IllegalArgumentException("it is neither of the two");
         };
-        return config.with(new Timestamps(append, now.maxBehindMillis(), now.maxAheadMillis()));
+        return config.with(config.timestamps().withLogAppendTime(append));
     }
 
     private static TopicConfig cleanup(TopicConfig config, String text) {

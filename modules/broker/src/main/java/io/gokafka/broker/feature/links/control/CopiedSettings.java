@@ -65,12 +65,17 @@ record CopiedSettings(Map<String, String> followed, List<String> leftOut) {
             settings.putAll(Map.of(CLEANUP, "delete", "retention.ms", "-1", RETENTION_BYTES, "-1"));
         }
         settings.computeIfPresent(RETENTION_BYTES, (_, bytes) -> bytes.startsWith("-") ? "-1" : bytes);
+        settings.remove(TopicSetting.DELIVERY_DELAY, "0"); // only a real delay needs a higher feature level
         return settings;
     }
 
     private static boolean isAllowed(String name, String value) {
         try {
-            TopicConfig.check(Map.of(name, value), true);
+            TopicConfig.check(
+                    name.equals(TopicSetting.DELIVERY_DELAY)
+                            ? Map.of(name, value, "message.timestamp.type", "LogAppendTime")
+                            : Map.of(name, value),
+                    true);
             return true;
         } catch (RequestException e) {
             return false;

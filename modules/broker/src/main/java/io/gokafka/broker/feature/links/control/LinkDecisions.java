@@ -16,6 +16,7 @@ import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.ClusterRecord.TopicConfigured;
 import io.gokafka.broker.metadata.ClusterRecord.TopicDeleted;
 import io.gokafka.broker.metadata.CopyState;
+import io.gokafka.broker.metadata.DelayRules;
 import io.gokafka.broker.metadata.LinkSource;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
@@ -267,6 +268,7 @@ final class LinkDecisions {
             return List.of();
         }
         TopicConfig.check(configs, true);
+        DelayRules.check(configs, image.level());
         return List.of(new TopicConfigured(id, configs));
     }
 }

@@ -65,7 +65,7 @@ final class PromotionRules {
                 return Optional.of(
                         "waits until the leader of partition " + status.partition() + " has reached the source");
             }
-            lag += bounds.end() - status.end();
+            lag += sourceEnd(bounds, status) - status.end();
             if (status.hasOpenTransaction() || bounds.stableEnd() < bounds.end()) {
                 open.add(status.partition());
             }
@@ -78,6 +78,11 @@ final class PromotionRules {
                 ? Optional.empty()
                 : Optional.of("waits for the end of a transaction that is open at the source, in partition "
                         + Refusals.some(open));
+    }
+
+    /** The bounds of a topic with {@code delivery.delay.ms} end before the records that are not due. Only the copy's fetches tell of those. */
+    private static long sourceEnd(SourceLogs.Bounds bounds, CopyStatus status) {
+        return Math.max(bounds.end(), status.sourceEnd().orElse(0));
     }
 
     static String sourceFailure(RuntimeException failure) {
@@ -121,7 +126,7 @@ final class PromotionRules {
             if (source.get(copy.partition(status))
                             instanceof Outcome.Answered<SourceLogs.Bounds>(SourceLogs.Bounds bounds)
                     && copy.isOf(bounds.topicId())) {
-                end = bounds.end();
+                end = sourceEnd(bounds, status);
             } else {
                 isExact = false;
             }

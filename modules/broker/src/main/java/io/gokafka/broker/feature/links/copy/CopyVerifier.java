@@ -155,7 +155,7 @@ final class CopyVerifier {
         private List<RecordBatch> readHere(long from, long to) {
             List<RecordBatch> piece = new ArrayList<>();
             if (from < to) {
-                try (LogSlice slice = partition.reader().read(from, READ_BYTES)) {
+                try (LogSlice slice = partition.reader().readIgnoringDelay(from, READ_BYTES)) {
                     RecordBatches.in(slice.toBuffer()).forEach(piece::add);
                 }
             }

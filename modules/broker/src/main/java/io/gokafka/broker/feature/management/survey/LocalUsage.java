@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.management.survey;
 
 import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.extension.LostBrokersInService;
@@ -72,7 +73,7 @@ public final class LocalUsage {
                         each.name(),
                         each.replica().log().sizeInBytes(),
                         each.reader().logStartOffset(),
-                        each.reader().highWatermark(),
+                        each.reader().end(Isolation.READ_UNCOMMITTED), // a record that is not due is no lag
                         each.replica().isLeader()));
             } catch (StorageException | IllegalStateException e) {
                 LOG.log(Level.DEBUG, "{0} is closed or has failed: {1}", each.name(), e.getMessage());

@@ -79,6 +79,27 @@ final class LinkPoliciesTest {
     }
 
     @Test
+    void aPromotionCountsTheRecordsThatTheSourceDelays() {
+        CopyStatus status = new CopyStatus(
+                ID, 0, CopyStatus.State.COPYING, 10, OptionalLong.of(13), false, 0, "", OptionalLong.empty());
+        Copy behind = new Copy(copy(false).record(), 1, List.of(status));
+        assertTrue(
+                PromotionRules.obstacle(behind, bounds(ID, 10, 10)).orElse("").contains("3 offsets"));
+        assertEquals(
+                List.of("Lost: 3 offsets that only the source has (partition 0 from 10 to 12)."),
+                PromotionRules.losses(behind, bounds(ID, 10, 10), true));
+    }
+
+    @Test
+    void aCopyHasTheDelayOfItsSource() {
+        Map<String, String> delayed = Map.of("delivery.delay.ms", "5", "message.timestamp.type", "LogAppendTime");
+        assertEquals(delayed, CopiedSettings.ofNewCopy(new SourceTopics.Settings(delayed, Set.of()), 1));
+        assertEquals(
+                Map.of(),
+                CopiedSettings.ofNewCopy(new SourceTopics.Settings(Map.of("delivery.delay.ms", "0"), Set.of()), 1));
+    }
+
+    @Test
     void noSettingOfKafkaShortensTheRetention() {
         SourceTopics.Settings source = new SourceTopics.Settings(
                 Map.of("cleanup.policy", "", "retention.ms", "5", "min.insync.replicas", "2", "flush.ms", "1"),

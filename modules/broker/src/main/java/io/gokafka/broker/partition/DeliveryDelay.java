@@ -1,0 +1,153 @@
+package io.gokafka.broker.partition;
+
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.EntryPosition;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.StorageException;
+import java.lang.System.Logger.Level;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the first record that {@code delivery.delay.ms} still holds back. A record is due when its timestamp is older than the delay, and all
+ * records before it are due. Nothing is stored: every replica finds the same offset from its log and its clock.
+ *
+ * <p>The offset does not go back while the replica is open and has a delay. The log is searched only when a record may have become due.
+ *
+ * <p>Threading: safe for use by several threads, without a lock.
+ */
+final class DeliveryDelay {
+    private static final System.Logger LOG = System.getLogger(DeliveryDelay.class.getName());
+
+    /** The most entries that one search visits. The next search goes on behind them. */
+    private static final int MOST_STEPS = 1000;
+
+    /** A waiting reader looks at the clock at least this often, because the clock may jump. A failed search is repeated after this time. */
+    private static final long LONGEST_SLEEP_MILLIS = 1000;
+
+    /**
+     * What the last search found.
+     *
+     * @param delay the topic's delay, in milliseconds
+     * @param offset all records below this offset are due
+     * @param nextAt no further record is due before this time, in milliseconds since 1970; 0 when that is unknown
+     * @param nextUpTo at {@code nextAt}, all records below this offset are due
+     */
+    private record Progress(long delay, long offset, long nextAt, long nextUpTo) {
+        static Progress at(long delay, long offset) {
+            return new Progress(delay, offset, 0, offset);
+        }
+
+        boolean clockWentBack(long now) {
+            return nextAt - now > Math.max(delay, LONGEST_SLEEP_MILLIS);
+        }
+    }
+
+    private final Replica replica;
+    private final LongSupplier logStart;
+    private final InstantSource clock;
+
+    /** Null while the topic has no delay. */
+    private final AtomicReference<@Nullable Progress> progress = new AtomicReference<>();
+
+    DeliveryDelay(Replica replica, LongSupplier logStart, InstantSource clock) {
+        this.replica = replica;
+        this.logStart = logStart;
+        this.clock = clock;
+    }
+
+    /** Sets the delay in milliseconds, or 0 for none, and wakes the waiting readers if the delay has changed. */
+    void set(long delay) {
+        Progress old = progress.get();
+        if (delay != (old == null ? 0 : old.delay())) {
+            progress.set(delay == 0 ? null : Progress.at(delay, old == null ? 0 : old.offset()));
+            replica.highWatermark().wakeAll();
+        }
+    }
+
+    /** Lowers a limit to the first record that is not due. The limit is at most the high watermark. */
+    long within(long limit) {
+        Progress known = progress.get();
+        if (known == null || known.offset() >= limit) {
+            return limit;
+        }
+        return Math.min(limit, Math.max(advance(known).offset(), logStart.getAsLong()));
+    }
+
+    /** How long a waiting reader may sleep, in nanoseconds; {@code Long.MAX_VALUE} when no committed record is held back. */
+    long nanosUntilDue() {
+        Progress known = progress.get();
+        if (known == null || known.offset() >= replica.highWatermark().offset()) {
+            return Long.MAX_VALUE;
+        }
+        Progress now = advance(known);
+        long millis = now.offset() > known.offset() ? 0 : now.nextAt() - clock.millis();
+        return TimeUnit.MILLISECONDS.toNanos(Math.clamp(millis, 0, LONGEST_SLEEP_MILLIS));
+    }
+
+    private Progress advance(Progress known) {
+        long committed = replica.highWatermark().offset(); // before the clock: these records are older than `now`
+        long now = clock.millis();
+        if (now < known.nextAt() && !known.clockWentBack(now)) {
+            return known;
+        }
+        long due = now < known.nextAt() ? known.offset() : known.nextUpTo();
+        Progress found = searchOrRetryLater(known.delay(), Math.max(due, logStart.getAsLong()), committed, now);
+        progress.compareAndSet(known, found); // if another thread was quicker, its result is as good
+        return found;
+    }
+
+    private Progress searchOrRetryLater(long delay, long from, long committed, long now) {
+        try {
+            return from >= committed ? Progress.at(delay, from) : search(delay, from, committed, now);
+        } catch (CorruptLogException damage) {
+            replica.fail(damage);
+        } catch (StorageException e) {
+            LOG.log(Level.WARNING, "{0}: cannot find the records that are due: {1}", replica.id(), e.getMessage());
+        } catch (IllegalStateException e) {
+            LOG.log(Level.DEBUG, "{0} is closed: {1}", replica.id(), e.getMessage());
+        }
+        return new Progress(delay, from, now + LONGEST_SLEEP_MILLIS, from);
+    }
+
+    private Progress search(long delay, long from, long committed, long now) {
+        PartitionLog log = replica.log();
+        long youngestDue = now - delay;
+        Optional<EntryPosition> young = log.entryAtTime(youngestDue + 1);
+        if (young.isEmpty()) {
+            return Progress.at(delay, committed);
+        }
+        // The time index is of no use when a young entry stands among those that are known to be due.
+        Optional<EntryPosition> entry = young.get().nextOffset() > from ? young : log.entryAtOffset(from);
+        if (entry.isEmpty()) {
+            return new Progress(delay, from, now + 1, from); // deleted meanwhile: the log's start has moved
+        }
+        long offset = from;
+        for (int step = 0; step < MOST_STEPS && entry.isPresent(); step++) {
+            EntryPosition here = entry.get();
+            if (here.baseOffset() >= committed) {
+                return Progress.at(delay, committed);
+            }
+            if (here.takesOffsets() && here.maxTimestamp() > youngestDue) {
+                return heldBack(delay, Math.max(offset, here.baseOffset()), here.maxTimestamp(), committed, now);
+            }
+            offset = here.nextOffset();
+            entry = log.entryAtIndex(here.nextIndex());
+        }
+        return Progress.at(delay, offset);
+    }
+
+    /**
+     * A timestamp in the future comes from a wrong clock, or from a producer before the topic had a delay. Such a record must not block
+     * the partition: whatever is committed now has waited long enough one delay from now.
+     */
+    private static Progress heldBack(long delay, long offset, long timestamp, long committed, long now) {
+        return timestamp > now
+                ? new Progress(delay, offset, now + delay, committed)
+                : new Progress(delay, offset, timestamp + delay, offset);
+    }
+}
