@@ -144,6 +144,32 @@ public enum ErrorCode {
     UNKNOWN_USER(false),
     /** A user of this name exists. */
     USER_EXISTS(false),
+    /** A subject's name is not allowed. */
+    INVALID_SUBJECT(false),
+    /** The schema does not parse, has a reference that does not exist, or exceeds a limit. */
+    INVALID_SCHEMA(false),
+    /** The schema breaks the subject's compatibility level. */
+    INCOMPATIBLE_SCHEMA(false),
+    /** There is no such subject. */
+    UNKNOWN_SUBJECT(false),
+    /** The subject has no such version. */
+    UNKNOWN_SCHEMA_VERSION(false),
+    /** No schema has this id, or the subject does not have this schema. */
+    UNKNOWN_SCHEMA(false),
+    /** The subject is softly deleted already. */
+    SUBJECT_SOFT_DELETED(false),
+    /** The subject must be deleted softly before it is deleted permanently. */
+    SUBJECT_NOT_SOFT_DELETED(false),
+    /** The version is softly deleted already. */
+    SCHEMA_VERSION_SOFT_DELETED(false),
+    /** The version must be deleted softly before it is deleted permanently. */
+    SCHEMA_VERSION_NOT_SOFT_DELETED(false),
+    /** Another schema references the version, so it cannot be deleted. */
+    SCHEMA_REFERENCED(false),
+    /** The mode or a limit of the registry forbids the change, or an imported id or version has another meaning. */
+    SCHEMA_CHANGE_NOT_PERMITTED(false),
+    /** The user lacks a right on the subject. That does not say whether the subject exists. */
+    SUBJECT_DENIED(false),
     /** There is no such link. */
     UNKNOWN_LINK(false),
     /** A link of this name exists. */

@@ -23,7 +23,9 @@ public enum ResourceType {
     /** The cluster, whose name is {@link #CLUSTER_NAME}. */
     CLUSTER,
     /** The name of a transactional producer. */
-    TRANSACTIONAL_ID;
+    TRANSACTIONAL_ID,
+    /** A subject of the schema registry. Apache Kafka has no such type, so its protocol does not show these rules. */
+    SUBJECT;
 
     /** The name of the cluster in rules, as in Apache Kafka. */
     public static final String CLUSTER_NAME = "kafka-cluster";
@@ -36,6 +38,7 @@ public enum ResourceType {
             case CLUSTER ->
                 List.of(CREATE, ALTER, DESCRIBE, CLUSTER_ACTION, DESCRIBE_CONFIGS, ALTER_CONFIGS, IDEMPOTENT_WRITE);
             case TRANSACTIONAL_ID -> List.of(WRITE, DESCRIBE);
+            case SUBJECT -> List.of(READ, WRITE, DELETE, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS);
         };
     }
 

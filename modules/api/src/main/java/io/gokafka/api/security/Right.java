@@ -23,6 +23,11 @@ public record Right(Operation operation, ResourceType type, String name) {
         return new Right(operation, ResourceType.TRANSACTIONAL_ID, id);
     }
 
+    /** On a subject of the schema registry. */
+    public static Right subject(Operation operation, String name) {
+        return new Right(operation, ResourceType.SUBJECT, name);
+    }
+
     /** On the cluster. */
     public static Right cluster(Operation operation) {
         return new Right(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);

@@ -6,6 +6,7 @@ import io.gokafka.broker.feature.balance.BalanceFeature;
 import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
+import io.gokafka.broker.feature.schema.SchemaFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
 import java.util.List;
 
@@ -16,6 +17,7 @@ public final class BuiltInFeatures {
     /** All features. A feature that provides a service comes before the features that use the service. */
     public static List<BrokerFeature> all() {
         return List.of(
+                new SchemaFeature(),
                 new TransactionFeature(CoordinatorClock.system()),
                 new GroupFeature(CoordinatorClock.system()),
                 new BalanceFeature(),

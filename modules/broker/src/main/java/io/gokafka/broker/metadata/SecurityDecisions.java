@@ -38,6 +38,9 @@ public final class SecurityDecisions {
     static Decision<AlterAcls.Result> alter(ClusterState state, AlterAcls request) {
         state.level().require(FeatureLevel.SECURITY, "rules");
         request.add().forEach(SecurityDecisions::check);
+        if (request.add().stream().anyMatch(acl -> acl.type() == ResourceType.SUBJECT)) {
+            state.level().require(FeatureLevel.SCHEMAS, "rules about subjects");
+        }
         checkAtOnce(request.add().size() + request.remove().size());
         List<Acl> all = state.view().security().acls();
         List<Acl> removed = all.stream()

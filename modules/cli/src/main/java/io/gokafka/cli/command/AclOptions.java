@@ -38,19 +38,29 @@ final class AclOptions {
             description = "A transactional id, written like --topic")
     private List<String> transactions = new ArrayList<>();
 
-    @Parameter(names = "--cluster", order = 4, description = "The cluster: its brokers, users, ACLs and quotas")
+    @Parameter(
+            names = "--subject",
+            order = 4,
+            placeholder = "NAME",
+            description = "A subject of the schema registry, written like --topic")
+    private List<String> subjects = new ArrayList<>();
+
+    @Parameter(names = "--cluster", order = 5, description = "The cluster: its brokers, users, ACLs and quotas")
     private boolean cluster;
 
-    @Parameter(names = "--read", order = 10, description = "To consume, and to be a member of a group")
+    @Parameter(names = "--read", order = 10, description = "To consume, to be a member of a group, and to read schemas")
     private boolean read;
 
-    @Parameter(names = "--write", order = 11, description = "To produce, and to use a transactional id")
+    @Parameter(
+            names = "--write",
+            order = 11,
+            description = "To produce, to use a transactional id, and to register schemas")
     private boolean write;
 
     @Parameter(names = "--create", order = 12, description = "To create topics")
     private boolean create;
 
-    @Parameter(names = "--delete", order = 13, description = "To delete topics, records and groups")
+    @Parameter(names = "--delete", order = 13, description = "To delete topics, records, groups and schemas")
     private boolean delete;
 
     @Parameter(
@@ -111,7 +121,7 @@ final class AclOptions {
         Set<Operation> operations = operations();
         if (resources().isEmpty() || operations.isEmpty()) {
             throw CliException.usage(
-                    "name a resource by --topic, --group, --transactional-id or --cluster, and an operation such as --read or --write");
+                    "name a resource by --topic, --group, --transactional-id, --subject or --cluster, and an operation such as --read or --write");
         }
         List<Right> rights = new ArrayList<>();
         resources()
@@ -142,6 +152,8 @@ final class AclOptions {
                 groups,
                 ResourceType.TRANSACTIONAL_ID,
                 transactions,
+                ResourceType.SUBJECT,
+                subjects,
                 ResourceType.CLUSTER,
                 cluster ? List.of(ResourceType.CLUSTER_NAME) : List.<String>of()));
         resources.values().removeIf(List::isEmpty);

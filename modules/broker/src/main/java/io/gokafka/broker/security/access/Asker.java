@@ -116,7 +116,7 @@ public record Asker(RequestContext client, String kind, Authorizer authorizer, R
     }
 
     /** Logs a refusal, and tells the client this instead of the right that it lacks. */
-    RequestException refusal(Right right, String message) {
+    public RequestException refusal(Right right, String message) {
         return new RequestException(
                 authorizer.refuse(client, right, kind, message).code(), message);
     }

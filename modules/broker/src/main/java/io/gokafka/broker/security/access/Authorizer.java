@@ -163,6 +163,7 @@ public final class Authorizer implements Rights {
         ErrorCode code = switch (right.type()) {
             case TOPIC -> ErrorCode.TOPIC_DENIED;
             case GROUP -> ErrorCode.GROUP_DENIED;
+            case SUBJECT -> ErrorCode.SUBJECT_DENIED;
             case CLUSTER -> ErrorCode.CLUSTER_DENIED;
             case TRANSACTIONAL_ID -> ErrorCode.TRANSACTIONAL_ID_DENIED;
         };

@@ -9,12 +9,15 @@ import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterReplicationFactor;
+import io.gokafka.api.request.AlterSchemaConfig;
+import io.gokafka.api.request.AlterSchemaMode;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.AskForSourceSettings;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.CheckSchema;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ContactBroker;
@@ -26,6 +29,8 @@ import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.DeleteLink;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DeleteRecords;
+import io.gokafka.api.request.DeleteSchemaVersion;
+import io.gokafka.api.request.DeleteSubject;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeBalance;
@@ -39,6 +44,9 @@ import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeReplicas;
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.DescribeSchemaSettings;
+import io.gokafka.api.request.DescribeSchemaVersion;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.DescribeTransaction;
@@ -51,6 +59,7 @@ import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.FindSchemaVersion;
 import io.gokafka.api.request.FindTransactionCoordinator;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.InitProducer;
@@ -62,6 +71,9 @@ import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListReassignments;
+import io.gokafka.api.request.ListSchemaVersions;
+import io.gokafka.api.request.ListSchemas;
+import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
@@ -70,6 +82,7 @@ import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.ReassignPartition;
+import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
@@ -166,6 +179,11 @@ public final class Changes {
             case PromoteTopics r -> Stream.of(LinkChanges.of(r));
             case PauseLink r -> Stream.of(LinkChanges.link(r.name()));
             case DeleteLink r -> Stream.of(LinkChanges.link(r.name()) + (r.deleteCopies() ? " with its copies" : ""));
+            case RegisterSchema r -> Stream.of(SchemaChanges.of(r));
+            case DeleteSubject r -> Stream.of(SchemaChanges.of(r));
+            case DeleteSchemaVersion r -> Stream.of(SchemaChanges.of(r));
+            case AlterSchemaConfig r -> Stream.of(SchemaChanges.of(r));
+            case AlterSchemaMode r -> Stream.of(SchemaChanges.of(r));
             case JoinCluster r ->
                 Stream.of("broker " + r.id() + " at " + new TreeMap<>(r.endpoints())
                         + r.rack().map(" in rack "::concat).orElse(""));
@@ -194,6 +212,15 @@ public final class Changes {
                     ShareSourceSettings _,
                     ReportLeaders _ -> Stream.empty();
 
+            // Questions about schemas.
+            case CheckSchema _,
+                    DescribeSchema _,
+                    DescribeSchemaSettings _,
+                    DescribeSchemaVersion _,
+                    FindSchemaVersion _,
+                    ListSchemas _,
+                    ListSchemaVersions _,
+                    ListSubjects _ -> Stream.empty();
             // Questions. TopicRules writes a topic down that its first use creates.
             case CheckAccess _,
                     DescribeAcls _,

@@ -12,12 +12,15 @@ import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CreateLink;
 import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.ListSchemas;
+import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
@@ -72,7 +75,8 @@ class GuardedRequestsTest {
                     switch (request) {
                         case Metadata r -> r.topics().isEmpty() && r.topicIds().isEmpty();
                         case Fetch r -> r.partitions().isEmpty();
-                        case ListGroups _, ListTransactions _ -> true;
+                        case ListGroups _, ListTransactions _, ListSubjects _, ListSchemas _ -> true;
+                        case DescribeSchema _ -> true; // the rule needs the subjects of the id
                         default -> false;
                     },
                     request::toString);

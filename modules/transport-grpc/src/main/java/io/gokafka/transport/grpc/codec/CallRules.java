@@ -5,9 +5,12 @@ import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterReplicationFactor;
+import io.gokafka.api.request.AlterSchemaConfig;
+import io.gokafka.api.request.AlterSchemaMode;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.CheckSchema;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ContactBroker;
 import io.gokafka.api.request.CopyOffsets;
@@ -29,6 +32,7 @@ import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.PromoteTopics;
+import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
@@ -69,6 +73,10 @@ final class CallRules {
             Metadata.class,
             MoveReplicas.class,
             PinPartitions.class,
+            AlterSchemaConfig.class,
+            AlterSchemaMode.class,
+            CheckSchema.class,
+            RegisterSchema.class,
             ReportLeaders.class,
             WriteMarkers.class);
 

@@ -50,6 +50,16 @@ public final class ErrorCodes {
                     UNKNOWN_USER,
                     UNKNOWN_LINK,
                     UNKNOWN_TRANSACTIONAL_ID -> Status.Code.NOT_FOUND;
+            case INVALID_SUBJECT, INVALID_SCHEMA -> Status.Code.INVALID_ARGUMENT;
+            case INCOMPATIBLE_SCHEMA,
+                    SUBJECT_SOFT_DELETED,
+                    SUBJECT_NOT_SOFT_DELETED,
+                    SCHEMA_VERSION_SOFT_DELETED,
+                    SCHEMA_VERSION_NOT_SOFT_DELETED,
+                    SCHEMA_REFERENCED,
+                    SCHEMA_CHANGE_NOT_PERMITTED -> Status.Code.FAILED_PRECONDITION;
+            case UNKNOWN_SUBJECT, UNKNOWN_SCHEMA_VERSION, UNKNOWN_SCHEMA -> Status.Code.NOT_FOUND;
+            case SUBJECT_DENIED -> Status.Code.PERMISSION_DENIED;
             case UNAUTHENTICATED, SESSION_ENDED -> Status.Code.UNAUTHENTICATED;
             case INTERNAL_TOPIC, TOPIC_DENIED, GROUP_DENIED, TRANSACTIONAL_ID_DENIED, CLUSTER_DENIED ->
                 Status.Code.PERMISSION_DENIED;

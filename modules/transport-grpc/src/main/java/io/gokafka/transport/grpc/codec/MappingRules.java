@@ -14,6 +14,7 @@ import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeReplicas;
+import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.DescribeUsage;
@@ -82,6 +83,7 @@ final class MappingRules {
         transactions(rules);
         security(rules);
         monitoring(rules);
+        rules.whenUnknown(DescribeSchema.Detail.class, _ -> DescribeSchema.Detail.SCHEMA);
         return rules;
     }
 

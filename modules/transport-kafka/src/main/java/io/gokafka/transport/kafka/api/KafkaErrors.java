@@ -101,6 +101,20 @@ public final class KafkaErrors {
             case GROUP_DENIED -> Errors.GROUP_AUTHORIZATION_FAILED;
             case TRANSACTIONAL_ID_DENIED -> Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
             case CLUSTER_DENIED -> Errors.CLUSTER_AUTHORIZATION_FAILED;
+            // Kafka's protocol has no requests about schemas.
+            case INVALID_SUBJECT,
+                    INVALID_SCHEMA,
+                    INCOMPATIBLE_SCHEMA,
+                    UNKNOWN_SUBJECT,
+                    UNKNOWN_SCHEMA_VERSION,
+                    UNKNOWN_SCHEMA,
+                    SUBJECT_SOFT_DELETED,
+                    SUBJECT_NOT_SOFT_DELETED,
+                    SCHEMA_VERSION_SOFT_DELETED,
+                    SCHEMA_VERSION_NOT_SOFT_DELETED,
+                    SCHEMA_REFERENCED,
+                    SCHEMA_CHANGE_NOT_PERMITTED,
+                    SUBJECT_DENIED -> Errors.UNKNOWN_SERVER_ERROR;
             case SECURITY_DISABLED -> Errors.SECURITY_DISABLED;
             case UNKNOWN_USER, UNKNOWN_LINK -> Errors.RESOURCE_NOT_FOUND;
             case USER_EXISTS, LINK_EXISTS -> Errors.DUPLICATE_RESOURCE;

@@ -7,6 +7,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
+import io.gokafka.api.security.ResourceType;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -15,6 +16,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
 import org.apache.kafka.common.message.CreateAclsResponseData;
@@ -55,6 +58,9 @@ record AclApis(Requests requests) {
     private static List<DescribeAclsResource> byResource(List<Acl> acls) {
         Map<List<Object>, DescribeAclsResource> resources = new LinkedHashMap<>();
         for (Acl acl : acls) {
+            if (acl.type() == ResourceType.SUBJECT) {
+                continue; // Kafka's protocol has no code for this type
+            }
             AclCodes codes = AclCodes.of(acl);
             resources
                     .computeIfAbsent(
@@ -128,7 +134,7 @@ record AclApis(Requests requests) {
                             sent.permissionType())
                     .toFilter();
             AlterAcls.Result done =
-                    Answers.await(requests.submit(new AlterAcls(List.of(), List.of(filter)), call.context()));
+                    Answers.await(requests.submit(new AlterAcls(List.of(), withoutSubjects(filter)), call.context()));
             return new DeleteAclsFilterResult()
                     .setMatchingAcls(
                             done.removed().stream().map(AclApis::removed).toList());
@@ -137,6 +143,21 @@ record AclApis(Requests requests) {
                     .setErrorCode(KafkaErrors.admin(e.code()).code())
                     .setErrorMessage(e.getMessage());
         }
+    }
+
+    /** A client of Kafka's protocol does not see the rules about subjects, so it must not delete them. */
+    private static List<AclFilter> withoutSubjects(AclFilter filter) {
+        return Stream.of(ResourceType.values())
+                .filter(type -> type != ResourceType.SUBJECT && filter.type().orElse(type) == type)
+                .map(type -> new AclFilter(
+                        filter.principal(),
+                        filter.host(),
+                        filter.allows(),
+                        filter.operation(),
+                        Optional.of(type),
+                        filter.name(),
+                        filter.patterns()))
+                .toList();
     }
 
     private static DeleteAclsMatchingAcl removed(Acl acl) {

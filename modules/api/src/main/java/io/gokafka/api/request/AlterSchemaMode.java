@@ -1,0 +1,22 @@
+package io.gokafka.api.request;
+
+import java.util.Optional;
+
+/**
+ * Changes the mode of a subject or of the registry. The subject need not exist. Fails with {@code SCHEMA_CHANGE_NOT_PERMITTED} when
+ * {@link SchemaMode#IMPORT} would begin where schemas exist.
+ *
+ * @param subject a subject, or {@link SchemaSettings#REGISTRY}
+ * @param mode the new mode; empty removes the setting
+ * @param force whether {@link SchemaMode#IMPORT} may begin where schemas exist
+ */
+public record AlterSchemaMode(String subject, Optional<SchemaMode> mode, boolean force)
+        implements Request<AlterSchemaMode.Result> {
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
+    }
+
+    /** What was set before the change. */
+    public record Result(SchemaSettings before) implements Response {}
+}

@@ -1,0 +1,8 @@
+package io.gokafka.api.request;
+
+/**
+ * A reference with the schema that it names.
+ *
+ * @param id the id of that schema
+ */
+public record SchemaDependency(SchemaDefinition.Reference reference, int id, SchemaDefinition schema) {}
