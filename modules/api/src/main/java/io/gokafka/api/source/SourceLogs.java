@@ -10,8 +10,13 @@ public interface SourceLogs {
     /** Stands for an unknown leader epoch. */
     int NO_EPOCH = -1;
 
-    /** Makes a reader with connections of its own. Nothing is connected yet. */
-    SourceReader openReader();
+    /**
+     * Makes a reader with connections of its own. Nothing is connected yet.
+     *
+     * @param clusterId the {@linkplain SourceTopics#clusterId id} of the cluster to read. While another cluster answers at the source's
+     *     addresses, the reader gives only {@link Fetched.Failed}
+     */
+    SourceReader openReader(String clusterId);
 
     /** Where the partitions start and end now. The result has an entry for each partition. */
     Map<TopicPartition, Outcome<Bounds>> bounds(Collection<TopicPartition> partitions);

@@ -27,6 +27,8 @@ import java.util.function.Supplier;
 
 /** The ports of an {@link InMemorySource}. */
 final class InMemoryConnection implements Source {
+    private static final String CLUSTER_ID = "in-memory";
+
     private final InMemorySource source;
     private volatile boolean closed;
 
@@ -90,8 +92,8 @@ final class InMemoryConnection implements Source {
 
     private final class Logs implements SourceLogs {
         @Override
-        public SourceReader openReader() {
-            return new Reader();
+        public SourceReader openReader(String clusterId) {
+            return new Reader(clusterId);
         }
 
         @Override
@@ -110,7 +112,12 @@ final class InMemoryConnection implements Source {
     }
 
     private final class Reader implements SourceReader {
+        private final String clusterId;
         private int turn;
+
+        Reader(String clusterId) {
+            this.clusterId = clusterId;
+        }
 
         @Override
         public Map<TopicPartition, Fetched> fetch(
@@ -146,6 +153,9 @@ final class InMemoryConnection implements Source {
         private Fetched read(TopicPartition partition, Position position, long room) {
             try {
                 return ask(() -> {
+                    if (!clusterId.equals(CLUSTER_ID)) {
+                        throw new SourceException.Refused(SourceException.Reason.MISSING, "another cluster answers");
+                    }
                     UUID id = source.topic(partition.topic()).id();
                     return position.topicId().equals(SourceTopics.NO_ID)
                                     || position.topicId().equals(id)
@@ -166,7 +176,7 @@ final class InMemoryConnection implements Source {
     private final class Topics implements SourceTopics {
         @Override
         public String clusterId() {
-            return ask(() -> "in-memory");
+            return ask(() -> CLUSTER_ID);
         }
 
         @Override

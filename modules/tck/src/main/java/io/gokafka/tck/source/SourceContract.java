@@ -58,7 +58,7 @@ public abstract class SourceContract {
     final void open() {
         cluster().createTopic(topic, 2, Map.of("retention.ms", "987654321"));
         source = cluster().connect();
-        reader = source.logs().openReader();
+        reader = source.logs().openReader(source.topics().clusterId());
     }
 
     @AfterEach
@@ -101,6 +101,14 @@ public abstract class SourceContract {
             return read.values().stream().mapToInt(List::size).sum() >= 4;
         });
         assertEquals(Map.of(first, List.of("1b", "2c"), second, List.of("0x", "1y")), read);
+    }
+
+    @Test
+    final void aTopicOfTheSameNameInAnotherClusterIsNeitherReadNorTakenForRecreated() {
+        append(first, "a");
+        reader = source.logs().openReader("another");
+        assertInstanceOf(Fetched.Failed.class, fetch(first, at(0)));
+        assertInstanceOf(Fetched.Failed.class, fetch(first, new Position(new UUID(7, 7), 0, NO_EPOCH)));
     }
 
     @Test

@@ -75,7 +75,7 @@ public final class SimulatedSource {
     /** Makes one change: records, a marker, a gap, an election, or the beginning or the end of an outage. */
     void step() {
         TopicPartition partition = PARTITIONS.get(chance.below(PARTITIONS.size()));
-        long producer = 1 + chance.below(TRANSACTIONAL_PRODUCERS);
+        long producer = 1L + chance.below(TRANSACTIONAL_PRODUCERS);
         switch (chance.below(12)) {
             case 0 -> change(source -> source.elect(partition));
             case 1 -> {
@@ -156,8 +156,8 @@ public final class SimulatedSource {
         }
 
         @Override
-        public SourceReader openReader() {
-            SourceReader reader = connected.logs().openReader();
+        public SourceReader openReader(String clusterId) {
+            SourceReader reader = connected.logs().openReader(clusterId);
             return new SourceReader() {
                 @Override
                 public Map<TopicPartition, Fetched> fetch(

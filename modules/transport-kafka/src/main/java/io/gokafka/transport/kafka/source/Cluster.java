@@ -6,15 +6,20 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Asks whichever broker of the source answers. Threading: safe for use by several threads. */
 final class Cluster {
     private final List<HostPort> bootstrap;
     private final Connections connections;
+
+    /** Empty when any cluster may answer. */
+    private final Optional<String> clusterId;
 
     /** The brokers that the source has named last. They stand in for bootstrap addresses that fail. */
     private volatile List<HostPort> advertised = List.of();
@@ -23,6 +28,11 @@ final class Cluster {
     private volatile HostPort preferred;
 
     Cluster(List<HostPort> bootstrap, Connections connections) {
+        this(bootstrap, connections, Optional.empty());
+    }
+
+    private Cluster(List<HostPort> bootstrap, Connections connections, Optional<String> clusterId) {
+        this.clusterId = clusterId;
         this.bootstrap = List.copyOf(bootstrap);
         this.connections = connections;
         this.preferred = bootstrap.getFirst();
@@ -32,9 +42,9 @@ final class Cluster {
         return connections;
     }
 
-    /** The same cluster over other connections. */
-    Cluster over(Connections others) {
-        Cluster same = new Cluster(bootstrap, others);
+    /** The same addresses over other connections, for the cluster with this id alone. */
+    Cluster over(Connections others, String id) {
+        Cluster same = new Cluster(bootstrap, others, Optional.of(id));
         same.advertised = advertised;
         same.preferred = preferred;
         return same;
@@ -49,8 +59,20 @@ final class Cluster {
     }
 
     private Layout layout(MetadataRequestData request) {
-        Layout layout = anyBroker(broker -> new Layout(connections.call(broker, ReadRequest.METADATA, request)));
+        Layout layout = anyBroker(broker -> layoutOf(connections.call(broker, ReadRequest.METADATA, request)));
         advertised = layout.brokers();
+        return layout;
+    }
+
+    /** Throws {@link SourceException} when the answer is another cluster's. Its topics may have the same names, and no ids. */
+    Layout layoutOf(MetadataResponseData answer) {
+        Layout layout = new Layout(answer);
+        if (clusterId.isPresent() && !clusterId.get().equals(layout.clusterId())) {
+            throw new SourceException.Refused(
+                    SourceException.Reason.MISSING,
+                    "the link copies from the cluster " + clusterId.get() + ", but the cluster " + layout.clusterId()
+                            + " answers: correct the address by 'gokafka links alter'");
+        }
         return layout;
     }
 

@@ -182,9 +182,7 @@ final class KafkaReader implements SourceReader {
                 wanted.forEach(one -> underWay.add(one.partition()));
                 fetchesUnderWay.merge(leader, 1, Integer::sum);
                 start(() -> new Answered(
-                        leader,
-                        wanted,
-                        attempt(() -> LeaderFetch.run(cluster.connections(), leader, wanted, share, maxWait))));
+                        leader, wanted, attempt(() -> LeaderFetch.run(cluster, leader, wanted, share, maxWait))));
             }
         });
     }

@@ -48,13 +48,13 @@ final class KafkaSource implements Source, SourceLogs {
     }
 
     @Override
-    public SourceReader openReader() {
+    public SourceReader openReader(String clusterId) {
         Connections own = new Connections(cluster.connections().settings());
         ofReaders.add(own);
         if (closed) {
             own.close();
         }
-        return new KafkaReader(cluster.over(own), () -> ofReaders.remove(own));
+        return new KafkaReader(cluster.over(own, clusterId), () -> ofReaders.remove(own));
     }
 
     @Override

@@ -37,12 +37,14 @@ final class LeaderFetch {
         private static final long serialVersionUID = 1L;
     }
 
+    private final Cluster cluster;
     private final BrokerConnection leader;
     private final List<Wanted> wanted;
     private final int maxBytes;
     private final Map<TopicPartition, Fetched> found = new HashMap<>();
 
-    private LeaderFetch(BrokerConnection leader, List<Wanted> wanted, int maxBytes) {
+    private LeaderFetch(Cluster cluster, BrokerConnection leader, List<Wanted> wanted, int maxBytes) {
+        this.cluster = cluster;
         this.leader = leader;
         this.wanted = wanted;
         this.maxBytes = maxBytes;
@@ -50,14 +52,15 @@ final class LeaderFetch {
 
     /** Fetches the partitions in their order. A partition without news has no entry. */
     static Map<TopicPartition, Fetched> run(
-            Connections connections, HostPort leader, List<Wanted> wanted, int maxBytes, Duration maxWait) {
+            Cluster cluster, HostPort leader, List<Wanted> wanted, int maxBytes, Duration maxWait) {
         try {
-            return connections.use(leader, connection -> new LeaderFetch(connection, wanted, maxBytes).run(maxWait));
+            return cluster.connections()
+                    .use(leader, connection -> new LeaderFetch(cluster, connection, wanted, maxBytes).run(maxWait));
         } catch (SourceException e) {
             return wanted.stream().collect(Collectors.toMap(Wanted::partition, _ -> new Fetched.Failed(e)));
         } catch (Oversized _) {
             if (wanted.size() > 1) {
-                return findOversized(connections, leader, wanted, maxBytes);
+                return findOversized(cluster, leader, wanted, maxBytes);
             }
             Wanted only = wanted.getFirst();
             return Map.of(
@@ -67,9 +70,9 @@ final class LeaderFetch {
 
     /** Only the first batch of an answer may exceed the limit. So the first partition that has a batch has the large one. */
     private static Map<TopicPartition, Fetched> findOversized(
-            Connections connections, HostPort leader, List<Wanted> wanted, int maxBytes) {
+            Cluster cluster, HostPort leader, List<Wanted> wanted, int maxBytes) {
         for (Wanted one : wanted) {
-            Map<TopicPartition, Fetched> found = run(connections, leader, List.of(one), maxBytes, Duration.ZERO);
+            Map<TopicPartition, Fetched> found = run(cluster, leader, List.of(one), maxBytes, Duration.ZERO);
             if (!(found.get(one.partition()) instanceof Fetched.Batches read
                     && read.batches().isEmpty())) {
                 return found;
@@ -111,7 +114,7 @@ final class LeaderFetch {
             return;
         }
         List<String> topics = some.stream().map(one -> one.partition().topic()).toList();
-        Layout layout = new Layout(leader.call(ReadRequest.METADATA, Layout.request(topics)));
+        Layout layout = cluster.layoutOf(leader.call(ReadRequest.METADATA, Layout.request(topics)));
         decide(some, one -> {
             UUID id = layout.topicId(one.partition().topic());
             if (one.isOfOtherTopicThan(id)) {

@@ -68,7 +68,7 @@ final class LinkCheck {
         List<String> names = topics.stream().map(SourceTopics.Topic::name).toList();
         checkRoom(names);
         checkSettings(names);
-        List<CheckLink.Topic> sized = measure(topics);
+        List<CheckLink.Topic> sized = measure(topics, clusterId);
         refused.forEach(
                 (why, which) -> obstacles.add("The source refuses to give " + Refusals.some(which) + ": " + why));
         int groups = countGroups(Set.copyOf(names));
@@ -117,7 +117,7 @@ final class LinkCheck {
                         : " is not supported, and is left out for " + Refusals.some(topics) + ".")));
     }
 
-    private List<CheckLink.Topic> measure(List<SourceTopics.Topic> topics) {
+    private List<CheckLink.Topic> measure(List<SourceTopics.Topic> topics, String clusterId) {
         List<TopicPartition> all =
                 topics.stream().flatMap(LinkCheck::partitions).toList();
         Map<TopicPartition, SourceLogs.Bounds> bounds = new HashMap<>();
@@ -125,7 +125,7 @@ final class LinkCheck {
                 .bounds(all)
                 .forEach((partition, outcome) ->
                         valueOf(partition.topic(), outcome).ifPresent(found -> bounds.put(partition, found)));
-        probe(bounds);
+        probe(bounds, clusterId);
         Map<TopicPartition, Long> sizes = unlessRefused(() -> source.topics().sizes(all), Map.of());
         return topics.stream()
                 .map(topic -> new CheckLink.Topic(
@@ -144,14 +144,14 @@ final class LinkCheck {
     }
 
     /** Only a fetch shows whether the link's user may read a topic. A fetch at the end costs the source nothing. */
-    private void probe(Map<TopicPartition, SourceLogs.Bounds> bounds) {
+    private void probe(Map<TopicPartition, SourceLogs.Bounds> bounds, String clusterId) {
         Map<TopicPartition, SourceReader.Position> open = new HashMap<>();
         bounds.forEach((partition, found) -> {
             if (partition.partition() == 0) {
                 open.put(partition, new SourceReader.Position(found.topicId(), found.end(), SourceLogs.NO_EPOCH));
             }
         });
-        try (SourceReader reader = source.logs().openReader()) {
+        try (SourceReader reader = source.logs().openReader(clusterId)) {
             for (int i = 0; i < PROBES && !open.isEmpty(); i++) {
                 reader.fetch(Map.copyOf(open), PROBE_BYTES, PROBE_WAIT).forEach((partition, fetched) -> {
                     open.remove(partition);

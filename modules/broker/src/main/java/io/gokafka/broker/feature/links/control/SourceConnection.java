@@ -38,6 +38,9 @@ final class SourceConnection implements AutoCloseable {
             problem = "";
         } catch (SourceException | RequestException e) {
             problem = Refusals.text(e);
+            if (e instanceof RequestException) {
+                close(); // the connection has learnt the other cluster's brokers, and might stay with them
+            }
             throw e;
         }
         return reading.from(source);

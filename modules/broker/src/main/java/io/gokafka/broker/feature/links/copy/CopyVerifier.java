@@ -51,7 +51,7 @@ final class CopyVerifier {
             throw new RequestException(ErrorCode.OVERLOADED, "this broker verifies other partitions; try again");
         }
         try (Source source = services.sources().apply(link);
-                SourceReader reader = source.logs().openReader()) {
+                SourceReader reader = source.logs().openReader(link.clusterId())) {
             return new Step(partition, reader, sourceTopic, fromOffset).run();
         } catch (SourceException | ConfigException e) {
             throw new RequestException(

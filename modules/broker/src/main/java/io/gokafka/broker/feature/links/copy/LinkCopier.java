@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.links.copy;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.source.Fetched;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceReader;
@@ -150,10 +151,14 @@ final class LinkCopier {
             return wait.toNanos();
         }
         int maxBytes = rate.fetchBytes(services.memory().fetchBytes(now.links()));
-        reader(now.source()).fetch(positions, maxBytes, wait).forEach((name, answer) -> {
+        Map<TopicPartition, Fetched> answers = reader(now.source()).fetch(positions, maxBytes, wait);
+        boolean hadRoom = answers.values().stream()
+                .noneMatch(each ->
+                        each instanceof Fetched.Batches read && !read.batches().isEmpty());
+        answers.forEach((name, answer) -> {
             PartitionCopier copier = asking.get(name);
             if (copier != null) {
-                rate.fetched(copier.take(answer));
+                rate.fetched(copier.take(answer, hadRoom));
             }
         });
         return 0;
@@ -175,7 +180,7 @@ final class LinkCopier {
             disconnect();
             Source source = services.sources().apply(wanted);
             try {
-                connection = new Connection(wanted, source, source.logs().openReader());
+                connection = new Connection(wanted, source, source.logs().openReader(wanted.clusterId()));
             } catch (RuntimeException e) {
                 source.close();
                 throw e;

@@ -30,6 +30,7 @@ final class PartitionCopier implements StepQueue.Listener {
     private final CopyServices services;
     private final Runnable wake;
     private final CopyStatus status;
+    private final EmptyTail emptyTail = new EmptyTail();
     private @Nullable Attempt attempt;
 
     /** When the open question was first put. The reader may give the answer in a later call. */
@@ -107,8 +108,12 @@ final class PartitionCopier implements StepQueue.Listener {
         });
     }
 
-    /** Takes the answer to what was last {@linkplain #wanted wanted}. Returns the bytes of the answer's batches. */
-    long take(Fetched answer) {
+    /**
+     * Takes the answer to what was last {@linkplain #wanted wanted}. Returns the bytes of the answer's batches.
+     *
+     * @param hadRoom whether no partition's batches have used up the bytes of the fetch
+     */
+    long take(Fetched answer, boolean hadRoom) {
         Attempt current = attempt;
         Asked question = asked;
         asked = null;
@@ -135,6 +140,10 @@ final class PartitionCopier implements StepQueue.Listener {
             }
             if (plan.steps().isEmpty() && read.end() <= partition.reader().highWatermark()) {
                 status.succeeded(0);
+            }
+            if (hadRoom || !read.batches().isEmpty()) {
+                long offset = current.planner().position(SourceTopics.NO_ID).offset();
+                emptyTail.observe(read, offset, question.millis()).ifPresent(status::failed);
             }
         }
         current.queue().add(plan.steps());

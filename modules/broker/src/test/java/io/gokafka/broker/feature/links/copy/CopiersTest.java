@@ -170,6 +170,25 @@ final class CopiersTest {
     }
 
     @Test
+    void aSourceThatEndsInAGapIsNamedAndNothingIsSkipped() {
+        try (CopyWorld world = following(COMPACTED, keyed(TIME, "k=1"))) {
+            world.source.skip(FIRST, 2);
+            CopyProgress stuck = world.await("the gap is named", now -> {
+                world.pass(Duration.ofSeconds(1));
+                return now.lastError()
+                        .filter(why -> why.contains("no records from offset 1 on"))
+                        .isPresent();
+            });
+            assertEquals(1, stuck.endOffset());
+
+            world.append(keyed(TIME, "l=2"));
+            world.await(
+                    "the copy goes on",
+                    now -> now.endOffset() == 4 && now.lastError().isEmpty());
+        }
+    }
+
+    @Test
     void aDamagedBatchStopsTheCopyAtItsOffset() {
         try (CopyWorld world = new CopyWorld(1, Map.of())) {
             RecordBatch damaged = plain("b");
