@@ -9,6 +9,7 @@ import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CopyOffsets;
 import io.gokafka.api.request.CreateLink;
@@ -155,6 +156,21 @@ final class LinkRequestsTest {
             assertEquals(
                     ErrorCode.UNKNOWN_TOPIC,
                     cluster.refusal(offsets(cluster, 0, 8)).code());
+            assertEquals(List.of(1L), committed(cluster));
+        }
+    }
+
+    @Test
+    void aPromotionNamesAGroupThatHasReadFurtherHere() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            link(cluster).commit("readers", FIRST, CommittedOffset.of(0));
+            Await.until("the offset is copied", () -> committed(cluster).equals(List.of(0L)));
+            cluster.ask(
+                    new CommitOffsets("readers", Optional.empty(), Map.of(FIRST, new CommittedOffset(1, "", 0, 1))));
+
+            cluster.ask(new PromoteTopics(LINK, List.of(TOPIC), Mode.WHEN_CAUGHT_UP));
+            assertContains(
+                    "further here than at the source, and keep their own offsets: readers", awaitPromoted(cluster));
             assertEquals(List.of(1L), committed(cluster));
         }
     }

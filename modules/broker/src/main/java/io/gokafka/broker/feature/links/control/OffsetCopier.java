@@ -41,11 +41,19 @@ final class OffsetCopier {
      * @param failures by group, why its offsets are not copied; another round may succeed
      * @param busyHere by topic, the groups whose offsets are not copied because the group has members here
      * @param busyAtSource by topic, the groups that have members at the source
+     * @param aheadHere by topic, the groups that keep an offset here that is above the source's
      */
     record Report(
-            Map<String, String> failures, Map<String, Set<String>> busyHere, Map<String, Set<String>> busyAtSource) {
+            Map<String, String> failures,
+            Map<String, Set<String>> busyHere,
+            Map<String, Set<String>> busyAtSource,
+            Map<String, Set<String>> aheadHere) {
         Report() {
-            this(new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
+            this(
+                    new ConcurrentHashMap<>(),
+                    new ConcurrentHashMap<>(),
+                    new ConcurrentHashMap<>(),
+                    new ConcurrentHashMap<>());
         }
 
         /** One of the failures; empty when there is none. */
@@ -166,6 +174,12 @@ final class OffsetCopier {
                         round.ends().getOrDefault(partition, 0L),
                         clock.millis())
                 .ifPresent(next -> changed.put(partition, next)));
+        source.forEach((partition, offset) -> {
+            if (!changed.containsKey(partition)
+                    && here.getOrDefault(partition, offset).offset() > offset.offset()) {
+                note(round.report().aheadHere(), group.id(), Set.of(partition));
+            }
+        });
         if (!changed.isEmpty()) {
             commit(round, coordinator, group.id(), changed);
         }

@@ -101,6 +101,11 @@ final class PromotionRules {
         if (!here.isEmpty()) {
             notes.add("Groups had members here, and keep their own offsets: " + Refusals.some(here) + ".");
         }
+        Set<String> ahead = new TreeSet<>(report.aheadHere().getOrDefault(copy.name(), Set.of()));
+        if (!ahead.isEmpty()) {
+            notes.add("Groups have read further here than at the source, and keep their own offsets: "
+                    + Refusals.some(ahead) + ".");
+        }
         if (!report.failures().isEmpty()) {
             notes.add(staleOffsets(report.failure()));
         }
