@@ -96,6 +96,45 @@ class LinkCommandsTest {
     }
 
     @Test
+    void aTopicThatIsLeftBehindFailsThePromotion() {
+        cluster.answering(
+                DescribeLinks.class,
+                _ -> link(
+                        topic("orders", State.PROMOTED, "", CopyStatus.State.PROMOTED),
+                        notCopied("orders-eu"),
+                        topic("orders-new", State.COPYING, "", CopyStatus.State.COPYING),
+                        notCopied("users")));
+
+        Shell.Result result = run("links promote old --topics orders*");
+
+        assertEquals("""
+                promoted topic orders
+                not copied topic orders-eu: it exists here
+                still copying topic orders-new
+                """, result.out());
+        assertEquals(1, result.code());
+        assertEquals(0, run("links promote old --topics orders").code());
+    }
+
+    @Test
+    void whatIsNotBeingCopiedFailsTheVerification() {
+        cluster.withTopic("orders", 1)
+                .answering(VerifyCopy.class, _ -> new VerifyCopy.Result(10, true, 0, 0, 0, Optional.empty()))
+                .answering(
+                        DescribeLinks.class,
+                        _ -> link(topic("orders", State.COPYING, "", CopyStatus.State.COPYING), notCopied("users")));
+        Shell.Result missing = run("links verify old");
+        assertTrue(missing.err().contains("topic users is not copied: it exists here"), missing.err());
+        assertEquals(1, missing.code());
+        assertEquals(0, run("links verify old --topics orders").code());
+
+        cluster.answering(DescribeLinks.class, _ -> link(State.COPYING, "", CopyStatus.State.STOPPED));
+        Shell.Result stopped = run("links verify old");
+        assertTrue(stopped.err().contains("orders-0 has stopped"), stopped.err());
+        assertEquals(1, stopped.code());
+    }
+
+    @Test
     void alterKeepsWhatNoFlagNames() {
         cluster.answering(DescribeLinks.class, _ -> link(State.COPYING, "", CopyStatus.State.COPYING));
 
@@ -120,14 +159,27 @@ class LinkCommandsTest {
     }
 
     private static DescribeLinks.Result link(State state, String note, CopyStatus.State partition) {
+        return link(topic("orders", state, note, partition));
+    }
+
+    private static DescribeLinks.Topic topic(String name, State state, String note, CopyStatus.State partition) {
+        CopyStatus status = new CopyStatus(
+                new UUID(0, 1), 0, partition, 10, OptionalLong.of(12), false, 0, "", OptionalLong.empty());
+        return new DescribeLinks.Topic(name, state, 1, note, List.of(status));
+    }
+
+    private static DescribeLinks.Topic notCopied(String name) {
+        return new DescribeLinks.Topic(name, State.NOT_COPIED, 0, "it exists here", List.of());
+    }
+
+    private static DescribeLinks.Result link(DescribeLinks.Topic... topics) {
         OptionalLong none = OptionalLong.empty();
-        CopyStatus status = new CopyStatus(new UUID(0, 1), 0, partition, 10, OptionalLong.of(12), false, 0, "", none);
         return new DescribeLinks.Result(List.of(new DescribeLinks.Link(
                 new LinkSummary("old", KAFKA, false, 1, 0, 0, 0, 0, 2, 0, none, none, List.of()),
                 "c",
                 LinkScope.ofTopics("orders"),
                 0,
-                List.of(new DescribeLinks.Topic("orders", state, 1, note, List.of(status))))));
+                List.of(topics))));
     }
 
     private Shell.Result run(String command) {

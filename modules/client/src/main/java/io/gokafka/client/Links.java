@@ -22,6 +22,8 @@ import java.util.Optional;
  * Administration of links, which copy the topics of another cluster with their offsets. Every method blocks; it fails with {@link
  * io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}. The code is {@code UNSUPPORTED} until all brokers are upgraded,
  * and {@code UNKNOWN_LINK} for a name that no link has. The cluster's metadata has stored a change when its method returns.
+ * {@link #check}, {@link #create} and {@link #alter} wait for the source: the operation timeout must be above the source's
+ * {@code request.timeout.ms}.
  *
  * {@snippet :
  * void copy(GokafkaClient client) {
@@ -42,7 +44,7 @@ public final class Links {
 
     /** What a link would copy, and what stands in its way. Changes nothing. {@code SOURCE_FAILED} when the source cannot be read. */
     public CheckLink.Result check(SourceContact source, LinkScope scope) {
-        return caller.ask(new CheckLink(source, scope));
+        return caller.askPatiently(new CheckLink(source, scope), _ -> Optional.empty());
     }
 
     /**
@@ -53,7 +55,7 @@ public final class Links {
      */
     public Optional<CheckLink.Result> create(String name, SourceContact source, LinkScope scope, long bytesPerSecond) {
         CheckLink.Result lost = new CheckLink.Result("", List.of(), 0, 0, 0, List.of(), List.of(), List.of());
-        CreateLink.Result created = caller.ask(
+        CreateLink.Result created = caller.askPatiently(
                 new CreateLink(name, source, scope, bytesPerSecond),
                 failure ->
                         Optional.of(new CreateLink.Result(lost)).filter(_ -> failure.code() == ErrorCode.LINK_EXISTS));
@@ -74,7 +76,7 @@ public final class Links {
 
     /** Changes the source's addresses and credentials, the scope or the rate of a link. */
     public void alter(AlterLink change) {
-        caller.ask(change);
+        caller.askPatiently(change, _ -> Optional.empty());
     }
 
     /** Stops all reading from the source. */

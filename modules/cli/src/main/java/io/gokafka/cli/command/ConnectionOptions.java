@@ -41,8 +41,9 @@ final class ConnectionOptions {
             names = "--timeout",
             order = 81,
             placeholder = "TIME",
-            description = "How long to try, as 500ms, 10s or 2m (default 15s; brokers remove: 2m; produce: 2m a record;"
-                    + " consume: 30s)")
+            description =
+                    "How long to try, as 500ms, 10s or 2m (default 15s; brokers remove, links check, create, alter: 2m;"
+                            + " produce: 2m a record; consume: 30s)")
     private @Nullable Duration timeout;
 
     @Parameter(

@@ -8,14 +8,21 @@ import io.gokafka.api.request.SourceContact;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.client.SourceConfigFile;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The flags that say where a link reads, and what it copies. */
 final class LinkOptions {
+    /** A broker reads the source before it answers. A silent source takes up to twice its {@code request.timeout.ms}. */
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
+
     @Parameter(
             names = "--from",
             order = 1,
@@ -102,6 +109,14 @@ final class LinkOptions {
                 .map(String::strip)
                 .filter(item -> !item.isEmpty())
                 .toList();
+    }
+
+    /** The names that some patterns match, separated by commas. */
+    static Predicate<String> matching(String patterns) {
+        return Pattern.compile(list(patterns).stream()
+                        .map(pattern -> Pattern.quote(pattern).replace("*", "\\E.*\\Q"))
+                        .collect(Collectors.joining("|")))
+                .asMatchPredicate();
     }
 
     /** In bytes a second; 0 for no limit. People mean "stop" by 0 as often as "no limit", so 0 is refused. */

@@ -38,7 +38,7 @@ final class LinksAlterCommand implements Command {
         if (source.isEmpty() && limit.isEmpty() && !link.changesScope()) {
             throw CliException.usage("name a change, such as --rate, --topics or --from");
         }
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
             Optional<LinkScope> scope = link.changesScope()
                     ? Optional.of(link.scope(client.links().describe(name).scope()))
                     : Optional.empty();

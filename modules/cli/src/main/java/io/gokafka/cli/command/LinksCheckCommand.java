@@ -22,7 +22,7 @@ final class LinksCheckCommand implements Command {
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
         SourceContact source = link.requiredSource();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
             CheckLink.Result plan = client.links().check(source, link.scope(LinkScope.ofTopics("*")));
             output.showLine(invocation.out(), LinkViews.plan(plan), json -> LinkViews.json(json, plan));
             return plan.obstacles().isEmpty() ? ExitCode.OK : ExitCode.FAILED;

@@ -32,7 +32,7 @@ final class LinksCreateCommand implements Command {
         String name = LinkOptions.name(invocation);
         SourceContact source = link.requiredSource();
         long limit = LinkOptions.rate(rate);
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
             Optional<CheckLink.Result> plan =
                     client.links().create(name, source, link.scope(LinkScope.ofTopics("*")), limit);
             output.showLine(

@@ -12,6 +12,7 @@ import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -60,8 +61,10 @@ final class LinksPromoteCommand implements Command {
         try (GokafkaClient client = connection.connect(invocation)) {
             var _ = client.brokers().list(); // so it goes on through the others when this broker ends
             Set<String> named = Set.copyOf(client.links().promote(name, LinkOptions.list(topics), mode));
+            // A matching topic that is not copied, or that the link finds only now, must not be left behind unseen.
+            Predicate<String> meant = cancel ? named::contains : LinkOptions.matching(topics);
             Supplier<List<DescribeLinks.Topic>> look = () -> client.links().describe(name).topics().stream()
-                    .filter(topic -> named.contains(topic.name()))
+                    .filter(topic -> meant.test(topic.name()))
                     .toList();
             List<DescribeLinks.Topic> now = cancel || noWait ? look.get() : await(look, invocation);
             output.showLine(
@@ -69,7 +72,7 @@ final class LinksPromoteCommand implements Command {
                     now.stream().map(LinksPromoteCommand::line).collect(Collectors.joining("\n")),
                     json -> LinkViews.json(json, now.stream()));
             DescribeLinks.State wanted = cancel ? DescribeLinks.State.COPYING : DescribeLinks.State.PROMOTED;
-            return noWait || (now.size() == named.size() && now.stream().allMatch(topic -> topic.state() == wanted))
+            return noWait || (now.size() >= named.size() && now.stream().allMatch(topic -> topic.state() == wanted))
                     ? ExitCode.OK
                     : ExitCode.FAILED;
         }
@@ -104,7 +107,8 @@ final class LinksPromoteCommand implements Command {
         String state = switch (topic.state()) {
             case PROMOTED -> "promoted topic ";
             case PROMOTING -> "promoting topic ";
-            case COPYING, NOT_COPIED -> "still copying topic ";
+            case COPYING -> "still copying topic ";
+            case NOT_COPIED -> "not copied topic ";
         };
         return state + topic.name() + (topic.note().isEmpty() ? "" : ": " + topic.note());
     }

@@ -3,6 +3,7 @@ package io.gokafka.cli.command;
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CopyStatus;
 import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.VerifyCopy;
 import io.gokafka.cli.error.CliException;
@@ -10,14 +11,16 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
+import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Compares copies with their source. Fails at a difference. */
+/** Compares copies with their source. Fails at a difference, at a stopped partition, and at a topic that is not copied. */
 final class LinksVerifyCommand implements Command {
     @Parameter(
             names = "--topics",
@@ -35,14 +38,13 @@ final class LinksVerifyCommand implements Command {
     @Override
     public ExitCode run(Invocation invocation) {
         String name = LinkOptions.name(invocation);
-        Pattern wanted = Pattern.compile(LinkOptions.list(topics).stream()
-                .map(pattern -> Pattern.quote(pattern).replace("*", "\\E.*\\Q"))
-                .collect(Collectors.joining("|")));
+        Predicate<String> wanted = LinkOptions.matching(topics);
+        List<String> problems = new ArrayList<>();
         Map<TopicPartition, VerifyCopy.Result> results = new TreeMap<>();
         try (GokafkaClient client = connection.connect(invocation)) {
             for (DescribeLinks.Topic topic : client.links().describe(name).topics()) {
-                if (topic.state() != DescribeLinks.State.PROMOTED
-                        && wanted.matcher(topic.name()).matches()) {
+                if (topic.state() != DescribeLinks.State.PROMOTED && wanted.test(topic.name())) {
+                    problems.addAll(problems(topic));
                     IntStream.range(0, topic.partitionCount())
                             .mapToObj(p -> new TopicPartition(topic.name(), p))
                             .forEach(partition ->
@@ -50,11 +52,26 @@ final class LinksVerifyCommand implements Command {
                 }
             }
         }
+        problems.forEach(problem -> invocation.terminal().err().println("gokafka: " + Texts.printable(problem)));
         if (results.isEmpty()) {
             throw CliException.failed("link '" + name + "' has no read-only topic that matches '" + topics + "'");
         }
         output.show(invocation.out(), () -> table(results), json -> json(json, results));
-        return results.values().stream().allMatch(each -> each.difference().isEmpty()) ? ExitCode.OK : ExitCode.FAILED;
+        boolean isEqual =
+                results.values().stream().allMatch(each -> each.difference().isEmpty());
+        return isEqual && problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** What a comparison of the copied records cannot show. */
+    private static List<String> problems(DescribeLinks.Topic topic) {
+        if (topic.state() == DescribeLinks.State.NOT_COPIED) {
+            return List.of("topic " + topic.name() + " is not copied: " + topic.note());
+        }
+        return topic.partitions().stream()
+                .filter(each -> each.state() == CopyStatus.State.STOPPED)
+                .map(each -> "partition " + new TopicPartition(topic.name(), each.partition()) + " has stopped: "
+                        + each.problem())
+                .toList();
     }
 
     private static Table table(Map<TopicPartition, VerifyCopy.Result> results) {

@@ -53,12 +53,18 @@ public final class Caller {
      */
     public <R extends Response> R ask(Request<R> request, Function<Failure, Optional<R>> done) {
         Route route = route(request);
-        return retry(request, route, operation(), done);
+        return retry(request, route, operation(), config.requestTimeout(), done);
+    }
+
+    /** The same for a request that the broker may work on for long: one attempt may take all of the operation's time. */
+    public <R extends Response> R askPatiently(Request<R> request, Function<Failure, Optional<R>> done) {
+        Route route = route(request);
+        return retry(request, route, operation(), config.operationTimeout(), done);
     }
 
     /** Sends a request to its destination, within a deadline. */
     public <R extends Response> R ask(Request<R> request, Deadline deadline) {
-        return retry(request, route(request), deadline, _ -> Optional.empty());
+        return retry(request, route(request), deadline, config.requestTimeout(), _ -> Optional.empty());
     }
 
     /** Sends a request to its destination once. */
@@ -174,14 +180,14 @@ public final class Caller {
     }
 
     private <R extends Response> R retry(
-            Request<R> request, Route route, Deadline deadline, Function<Failure, Optional<R>> done) {
+            Request<R> request, Route route, Deadline deadline, Duration attempt, Function<Failure, Optional<R>> done) {
         Attempts attempts = new Attempts(request.getClass().getSimpleName(), deadline, backoff);
         while (true) {
             String where = "no broker";
             try {
                 HostPort address = route.next();
                 where = address.toString();
-                return cluster.connections().call(address, request, attempts.next(config.requestTimeout()));
+                return cluster.connections().call(address, request, attempts.next(attempt));
             } catch (RequestException e) {
                 Optional<R> answer = attempts.uncertain() ? done.apply(e.failure()) : Optional.empty();
                 if (answer.isPresent()) {

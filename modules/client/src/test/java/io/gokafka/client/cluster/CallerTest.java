@@ -6,22 +6,30 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.SourceContact;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.client.ClientConfig;
+import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.fake.FakeCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -53,19 +61,46 @@ final class CallerTest {
         }
     }
 
+    @Test
+    void theCheckOfALinksSourceMayTakeLongerThanAnAttempt() {
+        ClientConfig config = FakeCluster.config()
+                .withRequestTimeout(Duration.ofMillis(10))
+                .withOperationTimeout(Duration.ofSeconds(10));
+        try (GokafkaClient client = GokafkaClient.connect(config, new Transport())) {
+            SourceContact source = new SourceContact(List.of(new HostPort("127.0.0.1", 1)), Map.of());
+            assertEquals(
+                    "slow",
+                    client.links().check(source, LinkScope.ofTopics("*")).sourceClusterId());
+        }
+    }
+
     private static Caller caller(Connections connections) {
         ClientConfig config = FakeCluster.config();
         Backoff backoff = new Backoff(config.minBackoff(), config.maxBackoff(), new SplittableRandom(1));
         return new Caller(new Cluster(connections, config, "test", backoff), config, backoff);
     }
 
-    private final class Transport implements ClientTransport {
+    private final class Transport implements ClientTransport, ClientTransportProvider {
+        @Override
+        public String name() {
+            return "test";
+        }
+
+        @Override
+        public ClientTransport open(Settings settings) {
+            return this;
+        }
+
         @Override
         public Requests broker(HostPort address) {
             return new Requests() {
                 @Override
                 @SuppressWarnings("unchecked") // the answer to a request is its result
                 public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+                    if (request instanceof CheckLink) {
+                        R plan = (R) new CheckLink.Result("slow", List.of(), 0, 0, 0, List.of(), List.of(), List.of());
+                        return new CompletableFuture<R>().completeOnTimeout(plan, 200, TimeUnit.MILLISECONDS);
+                    }
                     return CompletableFuture.completedFuture((R) answer(address, request));
                 }
             };

@@ -100,7 +100,7 @@ final class CallRules {
             return usual.plus(describe.maxWait());
         }
         if (request instanceof CheckLink || request instanceof CreateLink || request instanceof AlterLink) {
-            return usual.multipliedBy(6); // the broker waits for the source
+            return usual.multipliedBy(60); // the broker waits for the source
         }
         if (request instanceof RemoveBroker remove && !remove.cancel()) {
             return usual.multipliedBy(60); // the broker's replicas are copied to other brokers first

@@ -82,6 +82,10 @@ final class SourceRequests {
     AlterLink.Result alter(AlterLink request, RequestContext client) throws InterruptedException {
         request.scope().ifPresent(LinkDecisions::check);
         request.bytesPerSecond().ifPresent(LinkDecisions::checkRate);
+        if (request.source().isPresent() && !kernel.leader().isProven(client)) {
+            // A request that is passed on to the leader has too little time to learn why a source is silent.
+            var _ = read(request.source().get(), source -> source.topics().clusterId());
+        }
         return LeaderWork.apply(kernel, request, client, () -> {
             var _ = LinkDecisions.known(cluster.image(), request.name());
             Optional<LinkSource> source = request.source().isPresent()
