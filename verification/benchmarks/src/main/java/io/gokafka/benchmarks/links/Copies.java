@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -84,15 +86,19 @@ final class Copies implements AutoCloseable {
                     .get();
         }
         for (long i = 0; i < records; i++) {
-            send(topic, (int) (i % partitions));
+            Future<RecordMetadata> sent = send(topic, (int) (i % partitions));
+            if (i < partitions) {
+                // A new partition of Kafka can refuse the first batch and accept the second. The first is then lost.
+                sent.get();
+            }
         }
         producer.flush();
     }
 
-    private void send(String topic, int partition) {
+    private Future<RecordMetadata> send(String topic, int partition) {
         byte[] value = new byte[RECORD_BYTES];
         random.nextBytes(value);
-        var _ = producer.send(new ProducerRecord<>(topic, partition, null, value));
+        return producer.send(new ProducerRecord<>(topic, partition, null, value));
     }
 
     /** Seconds from the last look that found no record until all records are there. So the start of MirrorMaker's JVM does not count. */
@@ -153,7 +159,7 @@ final class Copies implements AutoCloseable {
             long deadline = System.nanoTime() + STALL.toNanos();
             for (int sent = 0; delays.size() < STEADY_RECORDS; sent++) {
                 if (sent < STEADY_RECORDS) {
-                    send("bulk", sent % PARTITIONS);
+                    var _ = send("bulk", sent % PARTITIONS);
                 } else if (System.nanoTime() - deadline > 0) {
                     throw new IOException("the link does not follow the producer; the logs are in " + folder);
                 }
