@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
-import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -83,19 +82,10 @@ final class SecuredSourceIT {
             links.fails("is not accepted", "check", "--from", from, "--source-config", config("", PASSWORD));
             links.fails("password is wrong", "check", "--from", from, "--source-config", config(trust, "wrong"));
             String good = config(trust, PASSWORD);
-            Image.Result created =
-                    links.attempt("create", "old", "--from", from, "--source-config", good, "--topics", "orders");
-            Await.until(
-                    "the missing right is named",
-                    Kafka.PATIENCE,
-                    () -> (created + "" + links.attempt("status", "old")).contains("lacks the right Read"));
+            String[] create = {"create", "old", "--from", from, "--source-config", good, "--topics", "orders"};
+            links.fails("lacks the right Read", create);
             allow(admin, AclOperation.READ);
-            links.run(
-                    created.exit() == 0
-                            ? new String[] {"resume", "old"}
-                            : new String[] {
-                                "create", "old", "--from", from, "--source-config", good, "--topics", "orders"
-                            });
+            links.run(create);
             awaitEnd(cluster, 10);
 
             BrokerNode late = cluster.add();

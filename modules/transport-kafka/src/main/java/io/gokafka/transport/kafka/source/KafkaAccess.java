@@ -125,8 +125,9 @@ record KafkaAccess(Cluster cluster) implements SourceAccess {
 
     @Override
     public List<String> users() {
-        DescribeUserScramCredentialsResponseData answer =
-                cluster.call(ReadRequest.DESCRIBE_USERS, new DescribeUserScramCredentialsRequestData().setUsers(null));
+        // An empty list means all users, as null does. Kafka never answers a request with null that it refuses.
+        DescribeUserScramCredentialsResponseData answer = cluster.call(
+                ReadRequest.DESCRIBE_USERS, new DescribeUserScramCredentialsRequestData().setUsers(List.of()));
         if (answer.errorCode() != Errors.SECURITY_DISABLED.code()) {
             SourceErrors.check(answer.errorCode(), CLUSTER, "Describe");
         }
