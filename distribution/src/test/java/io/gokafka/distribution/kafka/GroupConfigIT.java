@@ -59,8 +59,8 @@ class GroupConfigIT {
 
         var refused = assertThrows(
                 InvalidConfigurationException.class,
-                () -> alter(group, OpType.SET, "share.session.timeout.ms", "50000"));
-        assertTrue(refused.getMessage().contains("share.session.timeout.ms"), refused.getMessage());
+                () -> alter(group, OpType.SET, "streams.session.timeout.ms", "50000"));
+        assertTrue(refused.getMessage().contains("streams.session.timeout.ms"), refused.getMessage());
 
         alter(group, OpType.DELETE, SESSION, "");
         assertFalse(describe(group).source() == ConfigSource.DYNAMIC_GROUP_CONFIG);

@@ -5,5 +5,7 @@ public enum GroupType {
     /** A member that leads assigns, after all have joined ({@link JoinGroup}); also groups that have offsets only. */
     CLASSIC,
     /** The coordinator assigns ({@link GroupHeartbeat}, KIP-848). */
-    CONSUMER
+    CONSUMER,
+    /** Members share partitions, and acknowledge single records ({@link ShareGroupHeartbeat}, KIP-932). */
+    SHARE
 }

@@ -90,6 +90,7 @@ public sealed interface Request<R extends Response>
                 RemoveBroker,
                 ReportLeaders,
                 ResumeLink,
+                ShareGroupHeartbeat,
                 ShareSourceSettings,
                 SyncGroup,
                 VerifyCopy,

@@ -87,6 +87,7 @@ public sealed interface Response
                 ReportLeaders.Result,
                 ResumeLink.Result,
                 ShareSourceSettings.Result,
+                ShareGroupHeartbeat.Result,
                 SyncGroup.Result,
                 VerifyCopy.Result,
                 WriteMarkers.Result {}

@@ -38,6 +38,11 @@ final class KafkaNames {
             entry("group.max.size", "group-max-members"),
             entry("group.consumer.max.size", "group-max-members"),
             entry("group.consumer.migration.policy", "group-migration"),
+            entry("group.share.max.size", "group-share-max-members"),
+            entry("group.share.max.share.sessions", "group-share-max-sessions"),
+            entry("group.share.delivery.count.limit", "group-share-delivery-count-limit"),
+            entry("group.share.partition.max.record.locks", "group-share-partition-max-record-locks"),
+            entry("errors.deadletterqueue.topic.name.prefix", "dead-letter-topic-prefix"),
             entry("sasl.enabled.mechanisms", "sasl-mechanisms"));
 
     /** Times, by Kafka's name without the unit at its end. */
@@ -54,6 +59,11 @@ final class KafkaNames {
             entry("group.initial.rebalance.delay", "group-initial-rebalance-delay"),
             entry("group.min.session.timeout", "group-min-session-timeout"),
             entry("group.max.session.timeout", "group-max-session-timeout"),
+            entry("group.share.session.timeout", "group-share-session-timeout"),
+            entry("group.share.heartbeat.interval", "group-share-heartbeat-interval"),
+            entry("group.share.record.lock.duration", "group-share-record-lock-duration"),
+            entry("group.share.min.record.lock.duration", "group-share-min-record-lock-duration"),
+            entry("group.share.max.record.lock.duration", "group-share-max-record-lock-duration"),
             entry("group.consumer.session.timeout", "group-session-timeout"),
             entry("group.consumer.heartbeat.interval", "group-heartbeat-interval"));
 
@@ -82,7 +92,7 @@ final class KafkaNames {
             row(
                     "num\\..*(threads|fetchers).*|socket\\.(send|receive)\\.buffer\\.bytes|replica\\..*",
                     "remove it: gokafka has no such tuning"),
-            row("share\\..*", "remove it: gokafka has no share groups"),
+            row("share\\..*", "remove it: the settings of share groups begin with group-share-"),
             row("delete\\.topic\\.enable", "remove it: topics can always be deleted"),
             row(
                     "log\\.cleanup\\.policy|compression\\.type|log\\.message\\.timestamp\\.type",

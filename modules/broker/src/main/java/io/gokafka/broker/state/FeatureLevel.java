@@ -54,8 +54,8 @@ public enum FeatureLevel {
     /** The schema registry, and topics that demand a schema id. */
     SCHEMAS(10, Map.of()),
 
-    /** Share groups, dead letters and delayed delivery. */
-    QUEUES(11, Map.of());
+    /** Share groups, dead letters and delayed delivery. Kafka's {@code share.version} 2 includes dead letters. */
+    QUEUES(11, Map.of("share.version", 2));
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];

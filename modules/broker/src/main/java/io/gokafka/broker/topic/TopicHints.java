@@ -18,7 +18,7 @@ final class TopicHints {
             number("compression.gzip.level", -1, 9, "-1", "batches are kept as producers have compressed them."),
             number("compression.lz4.level", 1, 17, "9", "batches are kept as producers have compressed them."),
             number("compression.zstd.level", -131_072, 22, "3", "batches are kept as producers have compressed them."),
-            flag("errors.deadletterqueue.group.enable", "false", "there are no share groups."),
+            takesDeadLetters(),
             number("file.delete.delay.ms", 0, Long.MAX_VALUE, "60000", "files go when nobody reads them any more."),
             number("flush.messages", 0, Long.MAX_VALUE, MOST, "the broker's setting durability says what is synced."),
             number("flush.ms", 0, Long.MAX_VALUE, MOST, "the broker's setting durability says what is synced."),
@@ -68,6 +68,18 @@ final class TopicHints {
                     "segments are closed at the same offsets on all replicas."));
 
     private TopicHints() {}
+
+    /** The one setting here that has an effect. Partitions ignore it, and share groups read it from the metadata. */
+    private static TopicSetting takesDeadLetters() {
+        TopicSetting flag = flag("errors.deadletterqueue.group.enable", "false", "");
+        return new TopicSetting(
+                flag.name(),
+                flag.type(),
+                flag.allowed(),
+                "Whether share groups may write dead letters to the topic.",
+                flag.text(),
+                flag.change());
+    }
 
     private static TopicSetting number(String name, long min, long max, String usual, String why) {
         DescribeConfig.Type type = max == Long.MAX_VALUE ? DescribeConfig.Type.LONG : DescribeConfig.Type.INT;

@@ -8,6 +8,7 @@ import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.broker.config.ConfigReference.Section;
 import io.gokafka.broker.feature.balance.BalanceSettings;
+import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.transaction.TransactionSettings;
@@ -146,6 +147,7 @@ class ConfigReferenceTest {
         Plugins plugins = Plugins.discover(List.of());
         List<Section> sections = new ArrayList<>(ConfigReference.brokerSections());
         sections.add(new Section("Consumer groups", GroupSettings.KEYS));
+        sections.add(new Section("Share groups", ShareSettings.KEYS));
         sections.add(new Section("Transactions", TransactionSettings.KEYS));
         sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
         sections.add(new Section("Links", LinksFeature.KEYS));

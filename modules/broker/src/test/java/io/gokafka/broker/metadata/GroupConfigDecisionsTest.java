@@ -12,6 +12,7 @@ import io.gokafka.api.request.AlterTopicConfig.Operation;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupConfigRules;
 import io.gokafka.broker.metadata.ClusterRecord.LevelRaised;
 import io.gokafka.broker.state.Decision;
@@ -39,7 +40,7 @@ final class GroupConfigDecisionsTest {
         return GroupConfigDecisions.alter(
                 state,
                 new AlterGroupConfig(group, List.of(changes), false, false),
-                new GroupConfigRules(ConsumerTimes.defaults()));
+                new GroupConfigRules(ConsumerTimes.defaults(), ShareSettings.defaults(), FeatureLevel.NEWEST));
     }
 
     private Map<String, Map<String, String>> after(String group, Change... changes) {
@@ -84,8 +85,8 @@ final class GroupConfigDecisionsTest {
         assertTrue(refusal(ErrorCode.INVALID_CONFIG, "g", set(SESSION, "44999")).contains("45000 to 60000"));
         assertTrue(
                 refusal(ErrorCode.INVALID_CONFIG, "g", set(HEARTBEAT, "soon")).contains("5000 to 15000"));
-        assertTrue(refusal(ErrorCode.INVALID_CONFIG, "g", set("share.session.timeout.ms", "45000"))
-                .contains("there are no share groups"));
+        assertTrue(refusal(ErrorCode.INVALID_CONFIG, "g", set("streams.session.timeout.ms", "45000"))
+                .contains("there are no groups of Kafka Streams"));
         assertTrue(refusal(ErrorCode.INVALID_CONFIG, "g", set("streams.num.standby.replicas", "1"))
                 .contains("Kafka Streams"));
         assertTrue(refusal(ErrorCode.INVALID_CONFIG, "g", new Change(SESSION, Operation.APPEND, Optional.of("1")))

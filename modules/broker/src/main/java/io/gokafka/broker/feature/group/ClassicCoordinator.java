@@ -22,6 +22,7 @@ import io.gokafka.broker.feature.group.classic.LiveGroups;
 import io.gokafka.broker.feature.group.classic.Times;
 import io.gokafka.broker.feature.group.classic.Waiters;
 import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.share.ShareDecisions;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupRecordCodec;
@@ -102,6 +103,7 @@ final class ClassicCoordinator {
             refusal.ifPresent(why -> {
                 throw why;
             });
+            ShareDecisions.refuseIfShare(state.group(request.group()), ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
             if (live.isIdle()) {
                 checkRoom(state, request.group());
             }

@@ -6,6 +6,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.group.consumer.MembershipDecisions;
 import io.gokafka.broker.feature.group.consumer.StaticMembers;
+import io.gokafka.broker.feature.group.share.ShareDecisions;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.Member;
 import java.util.Collection;
@@ -19,6 +20,7 @@ import java.util.Optional;
 record CommitChecks(ClassicCoordinator classic) {
     /** A member of the group as it is now, or, while it has none, anybody who does not claim to be one. */
     void checkCommit(Group group, Optional<CommitOffsets.Member> by, Collection<TopicPartition> partitions) {
+        ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
         if (!group.members().isEmpty()) {
             CommitOffsets.Member member = by.orElseThrow(() -> notEmpty(group));
             checkEpoch(group, member, partitions);
@@ -34,6 +36,7 @@ record CommitChecks(ClassicCoordinator classic) {
      * An outdated instance is refused by the epoch of its producer.
      */
     void checkInTransaction(Group group, Optional<CommitOffsets.Member> by, Collection<TopicPartition> partitions) {
+        ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
         if (by.isEmpty()) {
             return;
         }

@@ -9,6 +9,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.group.assign.Assignors;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.consumer.ClassicPayloads;
+import io.gokafka.broker.feature.group.share.ShareDecisions;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupHeader;
 import io.gokafka.broker.feature.group.state.GroupsState;
@@ -24,6 +25,9 @@ record Descriptions(ClassicCoordinator classic) {
 
     /** Throws {@link RequestException} with {@code UNKNOWN_GROUP}. */
     DescribeGroup.Result describe(Group group) {
+        if (group.isShare()) {
+            return ShareDecisions.describe(group);
+        }
         Optional<DescribeGroup.Result> told = group.members().isEmpty() ? classic.describe(group) : Optional.empty();
         if (told.isPresent()) {
             return readable(told.get());
@@ -46,6 +50,9 @@ record Descriptions(ClassicCoordinator classic) {
     }
 
     private ListGroups.Group brief(Group group) {
+        if (group.isShare()) {
+            return ShareDecisions.brief(group);
+        }
         Optional<ClassicGeneration> generation = generation(group);
         if (generation.isPresent()) {
             ClassicGeneration now = generation.get();

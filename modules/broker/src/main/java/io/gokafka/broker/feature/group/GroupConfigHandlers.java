@@ -9,6 +9,8 @@ import io.gokafka.api.request.DescribeConfig.Source;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.feature.contract.ShareGroupSetting;
+import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupConfig;
 import io.gokafka.broker.feature.group.config.GroupConfigRules;
 import io.gokafka.broker.metadata.ClusterMetadata;
@@ -21,6 +23,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Describes and changes the settings that single groups override. The cluster's metadata stores them. */
 final class GroupConfigHandlers {
@@ -28,12 +31,15 @@ final class GroupConfigHandlers {
     private final MetadataLeader leader;
     private final Settings settings;
     private final ConsumerTimes times;
+    private final ShareSettings share;
+    private final ShareSettings shareDefaults = ShareSettings.defaults();
 
     GroupConfigHandlers(ClusterMetadata metadata, MetadataLeader leader, Settings settings) {
         this.metadata = metadata;
         this.leader = leader;
         this.settings = settings;
         this.times = ConsumerTimes.from(settings);
+        this.share = ShareSettings.from(settings);
     }
 
     void addTo(RequestRouter router) {
@@ -47,7 +53,7 @@ final class GroupConfigHandlers {
 
     private DescribeConfig.Result describe(Resource.Group group) {
         Map<String, String> configs = metadata.image().groupConfigs().getOrDefault(group.name(), Map.of());
-        return new DescribeConfig.Result(Arrays.stream(GroupConfig.values())
+        Stream<DescribeConfig.Entry> ofConsumers = Arrays.stream(GroupConfig.values())
                 .map(setting -> ConfigDescription.entry(
                         setting.key(),
                         setting.type(),
@@ -56,8 +62,19 @@ final class GroupConfigHandlers {
                         setting.brokerKey()
                                 .filter(settings.values()::containsKey)
                                 .map(_ -> setting.usual(times)),
-                        setting.usual(ConsumerTimes.defaults())))
-                .toList());
+                        setting.usual(ConsumerTimes.defaults())));
+        Stream<DescribeConfig.Entry> ofShares = Arrays.stream(ShareGroupSetting.values())
+                .filter(_ -> metadata.image().level().includes(FeatureLevel.QUEUES))
+                .map(setting -> ConfigDescription.entry(
+                        setting.key(),
+                        setting.type(),
+                        setting.documentation(),
+                        Optional.ofNullable(configs.get(setting.key())).map(own -> new Fallback(own, Source.GROUP)),
+                        setting.brokerKey()
+                                .filter(settings.values()::containsKey)
+                                .map(_ -> share.usual(setting)),
+                        shareDefaults.usual(setting)));
+        return new DescribeConfig.Result(Stream.concat(ofConsumers, ofShares).toList());
     }
 
     private ListConfiguredGroups.Result list() {
@@ -68,8 +85,12 @@ final class GroupConfigHandlers {
     private AlterGroupConfig.Result alter(AlterGroupConfig request, RequestContext context)
             throws InterruptedException {
         metadata.image().level().require(FeatureLevel.GROUP_CONFIGS, "settings of consumer groups");
-        AlterGroupConfig.Result altered =
-                leader.apply(request, () -> metadata.alterConfig(request, new GroupConfigRules(times)), context);
+        AlterGroupConfig.Result altered = leader.apply(
+                request,
+                () -> metadata.alterConfig(
+                        request,
+                        new GroupConfigRules(times, share, metadata.image().level())),
+                context);
         if (!request.validateOnly()) {
             ConfigAlteration.awaitSeen(
                     metadata,

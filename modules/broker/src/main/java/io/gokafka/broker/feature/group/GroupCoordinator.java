@@ -11,11 +11,13 @@ import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.coordinator.Coordinator;
 import io.gokafka.broker.coordinator.CoordinatorClock;
@@ -26,6 +28,7 @@ import io.gokafka.broker.feature.group.config.GroupOverrides;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.consumer.HeartbeatTimes;
 import io.gokafka.broker.feature.group.consumer.MembershipDecisions;
+import io.gokafka.broker.feature.group.share.ShareDecisions;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
@@ -72,6 +75,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     private final Sessions sessions;
     private final ClassicRequests classicRequests;
     private final Maintenance maintenance;
+    private final ShareMembership shares;
 
     /** Creates the coordinator of one partition. */
     public GroupCoordinator(
@@ -124,6 +128,13 @@ public final class GroupCoordinator implements Coordinator.Transactional {
                 new ClassicRequests(writer, members, new Leaving(membership, migration), sessions, clock, uniqueness);
         this.maintenance = new Maintenance(
                 writer, membership, migration, new OffsetUpkeep(topics, settings, checks), sessions, clock, timeouts);
+        this.shares = new ShareMembership(
+                writer,
+                new ShareDecisions(topics, settings.share().maxMembers()),
+                group -> settings.share().configOf(overrides.configsOf(group)),
+                transactions.level(),
+                clock,
+                timeouts);
     }
 
     /** The partition of {@code __consumer_offsets} that holds these groups. */
@@ -166,6 +177,20 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return request.memberEpoch() > GroupHeartbeat.JOIN
                 && result.memberEpoch() == request.memberEpoch()
                 && result.assignment().isEmpty();
+    }
+
+    /** Joins a share group, stays in it, or leaves it. {@link ShareGroupHeartbeat} lists the errors. */
+    public CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(ShareGroupHeartbeat request, RequestContext caller) {
+        return ERRORS.translate(() -> shares.heartbeat(request, caller));
+    }
+
+    CompletableFuture<Void> requireShareGroup(String group) {
+        return ERRORS.translate(() -> shares.require(group));
+    }
+
+    <T> CompletableFuture<T> whileShareGroupIsEmpty(
+            String group, boolean create, Supplier<CompletableFuture<T>> operation) {
+        return ERRORS.translate(() -> shares.whileEmpty(group, create, operation));
     }
 
     /** Joins a classic group; {@link ClassicCoordinator#join} says how it fails. */
@@ -264,10 +289,11 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return ERRORS.translate(() -> operations.readConfirmed(descriptions::list));
     }
 
-    /** All groups with their committed offsets, for figures of lag: leadership is not confirmed. None while this replica does not lead. */
+    /** All consumer groups with their committed offsets, for figures of lag: leadership is not confirmed. None while this replica does not lead. */
     public CompletableFuture<List<DescribeUsage.Group>> usage() {
         return operations.isLeaderReady()
                 ? operations.readUnconfirmed(state -> descriptions.list(state).groups().stream()
+                        .filter(brief -> brief.type() != GroupType.SHARE)
                         .map(brief -> usageOf(brief, state))
                         .toList())
                 : CompletableFuture.completedFuture(List.of());
@@ -287,9 +313,20 @@ public final class GroupCoordinator implements Coordinator.Transactional {
      * the request may be made again.
      */
     public CompletableFuture<DeleteGroup.Result> delete(DeleteGroup request) {
+        return delete(request, _ -> CompletableFuture.completedFuture(null));
+    }
+
+    /** The same, with what deletes the stored state of a share group. */
+    CompletableFuture<DeleteGroup.Result> delete(
+            DeleteGroup request, Function<String, CompletableFuture<Void>> deleteShareState) {
         return ERRORS.translate(() -> {
             Limits.checkSimpleGroup(request.group());
-            return deleteAll(request.group());
+            String name = request.group();
+            return operations
+                    .readUnconfirmed(state -> state.group(name).isShare())
+                    .thenCompose(isShare -> isShare
+                            ? shares.delete(name, deleteShareState).thenApply(_ -> new DeleteGroup.Result())
+                            : deleteAll(name));
         });
     }
 
@@ -303,7 +340,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
      */
     @Override
     public CompletableFuture<Void> tick() {
-        return CompletableFuture.allOf(maintenance.run(), classic.tick());
+        return CompletableFuture.allOf(maintenance.run(), classic.tick(), shares.tick());
     }
 
     /**
@@ -316,6 +353,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         maintenance.reset();
         classic.onLeadership(leading);
         transactional.onLeadership();
+        shares.onLeadership();
     }
 
     private CompletableFuture<DeleteGroup.Result> deleteAll(String name) {

@@ -12,6 +12,8 @@ import io.gokafka.broker.coordinator.ImageTopics;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.contract.GroupUsage;
+import io.gokafka.broker.feature.contract.ShareGroups;
+import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.contract.TransactionOutcomes;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
@@ -25,9 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
- * Consumer groups and their committed offsets. Offsets can be committed in transactions when the broker has the transaction feature too.
+ * Consumer groups with their committed offsets, and the membership of share groups.
+ * Offsets can be committed in transactions when the broker has the transaction feature too.
  *
  * @param clock the time of the coordinators
  */
@@ -37,7 +41,8 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
 
     @Override
     public List<ConfigKey<?>> settings() {
-        return GroupSettings.KEYS;
+        return Stream.concat(GroupSettings.KEYS.stream(), ShareSettings.KEYS.stream())
+                .toList();
     }
 
     @Override
@@ -66,7 +71,9 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
                 services.coordinatorType(),
                 settings.get(TopicKeys.OFFSETS_TOPIC_PARTITIONS),
                 FeatureLevel.BASE);
-        new GroupHandlers(kernel.metadata(), coordinators, kernel.topicCreation()).addTo(context.requests());
+        ShareGroupService shares = new ShareGroupService(coordinators);
+        context.provide(ShareGroups.class, shares);
+        new GroupHandlers(kernel.metadata(), coordinators, kernel.topicCreation(), shares).addTo(context.requests());
         new GroupConfigHandlers(kernel.metadata(), kernel.leader(), settings).addTo(context.requests());
         context.find(TransactionOutcomes.class).ifPresent(outcomes -> {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);

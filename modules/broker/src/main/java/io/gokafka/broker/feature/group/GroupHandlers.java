@@ -13,6 +13,7 @@ import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.metadata.ClusterMetadata;
@@ -20,13 +21,19 @@ import io.gokafka.broker.request.BlockingHandler;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicCreation;
 
-/** The handlers of consumer groups: they find the group's coordinator and pass on. */
+/** The handlers of groups: they find the group's coordinator and pass on. */
 final class GroupHandlers {
     private final ClusterMetadata metadata;
     private final CoordinatorRuntime<GroupCoordinator> coordinators;
     private final TopicCreation creation;
+    private final ShareGroupService shares;
 
-    GroupHandlers(ClusterMetadata metadata, CoordinatorRuntime<GroupCoordinator> coordinators, TopicCreation creation) {
+    GroupHandlers(
+            ClusterMetadata metadata,
+            CoordinatorRuntime<GroupCoordinator> coordinators,
+            TopicCreation creation,
+            ShareGroupService shares) {
+        this.shares = shares;
         this.metadata = metadata;
         this.coordinators = coordinators;
         this.creation = creation;
@@ -46,9 +53,11 @@ final class GroupHandlers {
         router.add(
                 DescribeGroup.class,
                 (DescribeGroup r, RequestContext c) -> coordinator(r.group()).describe(r));
+        router.add(DeleteGroup.class, (DeleteGroup r, RequestContext c) -> shares.delete(r));
         router.add(
-                DeleteGroup.class,
-                (DeleteGroup r, RequestContext c) -> coordinator(r.group()).delete(r));
+                ShareGroupHeartbeat.class,
+                (ShareGroupHeartbeat r, RequestContext c) ->
+                        coordinator(r.group()).heartbeat(r, c));
         router.add(
                 DeleteOffsets.class,
                 (DeleteOffsets r, RequestContext c) -> coordinator(r.group()).deleteOffsets(r));

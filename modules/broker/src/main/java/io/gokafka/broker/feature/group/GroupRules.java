@@ -16,6 +16,7 @@ import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
@@ -45,6 +46,7 @@ final class GroupRules {
                         .record(Right.group(Operation.READ, r.group()), Changes.of(r), ChangeKind.GROUP)
                         .ask(r));
         rules.add(GroupHeartbeat.class, (r, who) -> heartbeat(r, reads(who, r.group())));
+        rules.add(ShareGroupHeartbeat.class, (r, who) -> heartbeat(r, reads(who, r.group())));
         rules.add(CommitOffsets.class, (r, who) -> commit(r, reads(who, r.group()), resets));
         rules.add(FetchOffsets.class, (r, who) -> offsets(r, describes(who, r.group())));
         rules.add(DescribeGroup.class, (r, who) -> describe(r, describes(who, r.group())));
@@ -73,6 +75,16 @@ final class GroupRules {
                 .ifPresent(topics -> topics.forEach(topic -> who.needs(Right.topic(Operation.DESCRIBE, topic))));
         return who.ask(request)
                 .thenApply(result -> new GroupHeartbeat.Result(
+                        result.memberEpoch(),
+                        result.heartbeatInterval(),
+                        result.assignment().map(who::visible)));
+    }
+
+    private static CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(ShareGroupHeartbeat request, Asker who) {
+        request.topics()
+                .ifPresent(topics -> topics.forEach(topic -> who.needs(Right.topic(Operation.DESCRIBE, topic))));
+        return who.ask(request)
+                .thenApply(result -> new ShareGroupHeartbeat.Result(
                         result.memberEpoch(),
                         result.heartbeatInterval(),
                         result.assignment().map(who::visible)));

@@ -102,6 +102,7 @@ record GroupWriter(Decider<GroupsState> decider, ClassicCoordinator classic, int
             case GroupRecord.Pending _ -> true;
             case GroupRecord.Membership(var g, var id, var member) -> member.isPresent();
             case GroupRecord.Classic(var g, var generation) -> generation.isPresent();
+            case GroupRecord.ShareMembership(var g, var id, var member) -> member.isPresent();
             default -> false;
         };
     }

@@ -8,9 +8,11 @@ import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.broker.feature.group.assign.Assignors;
 import io.gokafka.broker.feature.group.topics.TopicPattern;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -60,6 +62,23 @@ final class Limits {
                 .ifPresent(topics -> topics.forEach(Limits::checkTopic)); // GroupWriter bounds what is stored of them
         if (request.memberEpoch() == GroupHeartbeat.JOIN) {
             checkJoin(request);
+        }
+    }
+
+    static void check(ShareGroupHeartbeat request) {
+        checkGroup(request.group());
+        nameProblem("member id", request.memberId())
+                .or(() -> request.rack().flatMap(rack -> nameProblem("rack", rack)))
+                .ifPresent(problem -> {
+                    throw invalid(problem);
+                });
+        if (request.memberEpoch() < ShareGroupHeartbeat.LEAVE) {
+            throw invalid("member epoch is " + request.memberEpoch() + ": allowed are -1 to leave, 0 to join, or more");
+        }
+        List<String> topics = request.topics().orElse(List.of());
+        topics.forEach(Limits::checkTopic);
+        if (request.memberEpoch() == ShareGroupHeartbeat.JOIN && topics.isEmpty()) {
+            throw invalid("a member that joins a share group must subscribe to a topic");
         }
     }
 

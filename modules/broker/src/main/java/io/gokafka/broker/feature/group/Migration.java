@@ -1,7 +1,9 @@
 package io.gokafka.broker.feature.group;
 
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.share.ShareDecisions;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.Outcome;
@@ -19,6 +21,7 @@ record Migration(Upgrade upgrade, Downgrade downgrade, ClassicCoordinator classi
 
     /** What a member of the consumer protocol that joins comes to, in a group that may be a classic one until now. */
     <T> Outcome<T> upgrading(Group group, Function<Group, Outcome<T>> join) {
+        ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
         Optional<ClassicGeneration> generation = group.members().isEmpty() ? classic.current(group) : Optional.empty();
         if (generation.isEmpty()) {
             return downgrading(group, join.apply(group));

@@ -152,6 +152,10 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         if (group.isVoid()) {
             throw new RequestException(ErrorCode.UNKNOWN_GROUP, "there is no group " + group.name());
         }
+        if (group.isShare()) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED, "group " + group.name() + " has just become a share group: try again");
+        }
         checks.checkNoMembers(group);
         return removal(group, List.copyOf(group.partitions()));
     }

@@ -8,6 +8,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.classic.ClassicMember;
 import io.gokafka.broker.feature.group.migration.ConsumerSubscription;
+import io.gokafka.broker.feature.group.share.ShareDecisions;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.Outcome;
@@ -28,6 +29,7 @@ record OffsetRemoval(Topics topics, ClassicCoordinator classic) {
         if (group.isVoid()) {
             throw new RequestException(ErrorCode.UNKNOWN_GROUP, "there is no group " + group.name());
         }
+        ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
         Predicate<String> isRead = topicsRead(group);
         Map<TopicPartition, Failure> failures = new HashMap<>();
         List<GroupRecord> changes = new ArrayList<>();

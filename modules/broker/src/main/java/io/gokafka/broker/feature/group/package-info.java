@@ -10,6 +10,7 @@
  *   <li>{@code assign}, {@code topics}: who reads what; which topics a subscription means
  *   <li>{@code classic}: the classic protocol, whose members assign
  *   <li>{@code migration}: what the one protocol has to know of the other
+ *   <li>{@code share}: the members of share groups (KIP-932), which {@code ShareMembership} drives
  *   <li>{@code config}: settings
  * </ul>
  *

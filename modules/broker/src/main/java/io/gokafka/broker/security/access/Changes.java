@@ -87,6 +87,7 @@ import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.ShareSourceSettings;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.api.request.VerifyCopy;
@@ -208,6 +209,7 @@ public final class Changes {
                     SyncGroup _,
                     ClassicHeartbeat _,
                     GroupHeartbeat _,
+                    ShareGroupHeartbeat _,
                     AskForSourceSettings _,
                     ShareSourceSettings _,
                     ReportLeaders _ -> Stream.empty();

@@ -8,6 +8,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.coordinator.CoordinatorPartitioner;
+import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.classic.ClassicSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.migration.MigrationPolicy;
@@ -47,7 +48,8 @@ final class GroupSettingsTest {
                         Duration.ofDays(30),
                         ClassicSettings.defaults(),
                         new GroupSettings.Bounds(11, 12),
-                        MigrationPolicy.UPGRADE),
+                        MigrationPolicy.UPGRADE,
+                        ShareSettings.defaults()),
                 settings);
         assertEquals(5 + ConsumerTimes.KEYS.size() + ClassicSettings.KEYS.size(), GroupSettings.KEYS.size());
     }

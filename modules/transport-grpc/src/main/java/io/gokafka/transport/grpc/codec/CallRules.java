@@ -37,6 +37,7 @@ import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.VerifyCopy;
 import io.gokafka.api.request.WriteMarkers;
 import java.time.Duration;
@@ -67,6 +68,7 @@ final class CallRules {
             EndTransaction.class,
             FetchOffsets.class,
             GroupHeartbeat.class,
+            ShareGroupHeartbeat.class,
             InitProducer.class,
             JoinCluster.class,
             JoinTransaction.class,

@@ -69,7 +69,8 @@ final class ConsumerGroupDescribeApi implements Api<ConsumerGroupDescribeRequest
                         : failed(
                                 group,
                                 Errors.GROUP_ID_NOT_FOUND,
-                                "group '" + group + "' is not a consumer group, but a classic one"),
+                                "group '" + group + "' is not a consumer group, but a " + GroupNames.of(found.type())
+                                        + " one"),
                 failure -> failed(group, KafkaErrors.coordinator(failure.code()), failure.message()));
     }
 

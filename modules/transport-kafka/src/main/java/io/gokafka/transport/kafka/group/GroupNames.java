@@ -24,6 +24,7 @@ final class GroupNames {
         return switch (type) {
             case CLASSIC -> "classic";
             case CONSUMER -> "consumer";
+            case SHARE -> "share";
         };
     }
 }

@@ -5,15 +5,17 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.config.ConsumerTimes.Range;
+import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The settings that a single group can have, by Kafka's names. Those of share groups and of Kafka Streams' own protocol are refused, as there
- * are no such groups.
+ * The settings that a single consumer group can have, by Kafka's names. {@link ShareGroupSetting} has those of share groups. The settings of Kafka
+ * Streams' own protocol are refused, as there are no such groups.
  */
 public enum GroupConfig {
     CONSUMER_ASSIGNMENT_INTERVAL(
@@ -94,19 +96,26 @@ public enum GroupConfig {
                 .filter(setting -> setting.key.equals(key))
                 .findFirst()
                 .orElseThrow(() -> invalid("group setting '" + key + "' is not supported"
-                        + (key.startsWith("share.") ? ": there are no share groups" : "")
                         + (key.startsWith("streams.") ? ": there are no groups of Kafka Streams' own protocol" : "")
                         + "; allowed are "
-                        + Arrays.stream(values()).map(GroupConfig::key).collect(Collectors.joining(", "))));
+                        + Stream.concat(
+                                        Arrays.stream(values()).map(GroupConfig::key),
+                                        Arrays.stream(ShareGroupSetting.values())
+                                                .map(ShareGroupSetting::key))
+                                .collect(Collectors.joining(", "))));
     }
 
     /**
-     * Refuses settings of a group that are unknown or have a bad value.
+     * Refuses settings of a group that are unknown or have a bad value. Ignores the settings of share groups.
      *
      * @throws RequestException {@code INVALID_CONFIG} that says what is allowed
      */
     public static void check(Map<String, String> configs, ConsumerTimes times) {
-        configs.forEach((key, value) -> named(key).check(value, times));
+        configs.forEach((key, value) -> {
+            if (ShareGroupSetting.find(key).isEmpty()) {
+                named(key).check(value, times);
+            }
+        });
         Duration session = session(configs).orElse(times.session());
         Duration heartbeat = heartbeat(configs).orElse(times.heartbeat());
         if (session.compareTo(heartbeat) <= 0) {

@@ -4,6 +4,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.classic.ClassicSettings;
 import io.gokafka.broker.feature.group.migration.MigrationPolicy;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param classic of groups whose members assign
  * @param bounds what groups may take of memory
  * @param migration whether groups may change from one protocol to the other while they have members
+ * @param share of share groups
  */
 public record GroupSettings(
         Duration sessionTimeout,
@@ -28,7 +30,8 @@ public record GroupSettings(
         Duration offsetsRetention,
         ClassicSettings classic,
         Bounds bounds,
-        MigrationPolicy migration) {
+        MigrationPolicy migration,
+        ShareSettings share) {
     /**
      * What groups may take of memory.
      *
@@ -55,7 +58,8 @@ public record GroupSettings(
                 offsetsRetention,
                 classic,
                 Bounds.of(Settings.defaults()),
-                Settings.defaults().get(MIGRATION));
+                Settings.defaults().get(MIGRATION),
+                ShareSettings.defaults());
     }
 
     private static final ConfigKey<Integer> MAX_MEMBERS = ConfigKey.integer(
@@ -90,7 +94,7 @@ public record GroupSettings(
             "Whether a consumer group with members may change from the classic protocol to the consumer protocol "
                     + "(upgrade) and back (downgrade).");
 
-    /** All keys, for the configuration reference. */
+    /** All keys of consumer groups, for the configuration reference. */
     public static final List<ConfigKey<?>> KEYS = Stream.of(
                     ConsumerTimes.KEYS,
                     List.of(MAX_MEMBERS, OFFSETS_RETENTION, MAX_OFFSETS, MAX_GROUPS, MIGRATION),
@@ -120,6 +124,7 @@ public record GroupSettings(
                 settings.get(OFFSETS_RETENTION),
                 ClassicSettings.from(settings),
                 Bounds.of(settings),
-                settings.get(MIGRATION));
+                settings.get(MIGRATION),
+                ShareSettings.from(settings));
     }
 }

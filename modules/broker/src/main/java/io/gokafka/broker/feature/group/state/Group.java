@@ -40,6 +40,12 @@ public final class Group {
 
     private Optional<ClassicGeneration> classic = Optional.empty();
 
+    /** Present for a share group, which has nothing else but {@link #shareMembers}. */
+    private Optional<Integer> shareEpoch = Optional.empty();
+
+    /** An empty map is never changed: most groups are no share groups. */
+    private SortedMap<String, ShareMember> shareMembers = Collections.emptySortedMap();
+
     /** A member that holds a partition, and the member's epoch when it was assigned the partition. */
     private record Holder(String memberId, int since) {}
 
@@ -60,6 +66,19 @@ public final class Group {
         return classic;
     }
 
+    public boolean isShare() {
+        return shareEpoch.isPresent();
+    }
+
+    public Optional<Integer> shareEpoch() {
+        return shareEpoch;
+    }
+
+    public SortedMap<String, ShareMember> shareMembers() {
+        return shareMembers.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(shareMembers);
+    }
+
+    /** The members of a consumer group whose coordinator assigns. */
     public SortedMap<String, Member> members() {
         return Collections.unmodifiableSortedMap(members);
     }
@@ -126,6 +145,8 @@ public final class Group {
                 && offsets.isEmpty()
                 && pending.isEmpty()
                 && classic.isEmpty()
+                && shareEpoch.isEmpty()
+                && shareMembers.isEmpty()
                 && header.equals(GroupHeader.NONE);
     }
 
@@ -136,7 +157,9 @@ public final class Group {
 
     /** Characters of its name beyond those of usual names, in all records that lead to this state: each of them has the name. */
     public long excess() {
-        long records = isVoid() ? 0 : 1L + members.size() + targets.size() + offsets.size() + pending.size();
+        long records = isVoid()
+                ? 0
+                : 1L + members.size() + shareMembers.size() + targets.size() + offsets.size() + pending.size();
         return hasLongName() ? records * (name.length() - USUAL_NAME) : 0;
     }
 
@@ -171,6 +194,11 @@ public final class Group {
             }
             case GroupRecord.Target(var g, var id, var partitions) -> put(targets, id, partitions);
             case GroupRecord.Classic(var g, var generation) -> classic = generation;
+            case GroupRecord.ShareEpoch(var g, var epoch) -> shareEpoch = epoch;
+            case GroupRecord.ShareMembership(var g, var id, var member) -> {
+                shareMembers = shareMembers.isEmpty() ? new TreeMap<>() : shareMembers;
+                put(shareMembers, id, member);
+            }
         }
     }
 
@@ -182,6 +210,8 @@ public final class Group {
         }
         classic.ifPresent(generation -> all.add(new GroupRecord.Classic(name, Optional.of(generation))));
         members.forEach((id, member) -> all.add(new GroupRecord.Membership(name, id, Optional.of(member))));
+        shareEpoch.ifPresent(_ -> all.add(new GroupRecord.ShareEpoch(name, shareEpoch)));
+        shareMembers.forEach((id, member) -> all.add(new GroupRecord.ShareMembership(name, id, Optional.of(member))));
         targets.forEach((id, target) -> all.add(new GroupRecord.Target(name, id, Optional.of(target))));
         offsets.forEach((partition, offset) -> all.add(new GroupRecord.Offset(name, partition, Optional.of(offset))));
         pending.partitions()

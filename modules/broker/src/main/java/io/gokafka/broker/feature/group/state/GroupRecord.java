@@ -42,4 +42,10 @@ public sealed interface GroupRecord {
 
     /** The last complete generation of a classic group. */
     record Classic(String group, Optional<ClassicGeneration> generation) implements GroupRecord {}
+
+    /** Makes the group a share group, and counts the changes of its members and their assignments. */
+    record ShareEpoch(String group, Optional<Integer> epoch) implements GroupRecord {}
+
+    /** A member of a share group. */
+    record ShareMembership(String group, String memberId, Optional<ShareMember> member) implements GroupRecord {}
 }

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *   5     classic  -
  *   6     pending  topic, partition, producer id
  *   7     end      producer id
+ *   8     share    -
+ *   9     sharer   member id
  * value   version (1 unless said), then by type; null removes what the key names
  *   1     offset   see {@link OffsetCodec}
  *   2     header   epoch, empty since, [topic, partition count]
@@ -30,10 +32,13 @@ import org.jspecify.annotations.Nullable;
  *   5     classic  see {@link ClassicCodec}
  *   6     pending  producer epoch, transaction, and the value of an offset (type 1) behind its length
  *   7     end      producer epoch, transaction, 1 if it commits, else 0
+ *   8     share    epoch
+ *   9     sharer   see {@link ShareMember}
  * partitions       [topic, [distance to the partition before, the first to 0]]
  * </pre>
  *
- * <p>Types 6 and 7 are written from {@link FeatureLevel#TRANSACTIONS} on. An end depends on what was written before it, so the log cannot be compacted
+ * <p>Types 6 and 7 are written from {@link FeatureLevel#TRANSACTIONS} on, types 8 and 9 (share groups) from {@link FeatureLevel#QUEUES} on.
+ * An end depends on what was written before it, so the log cannot be compacted
  * by keys. A type or version that is not known is refused: a
  * replica that skipped it would drift away from the others.
  */
@@ -45,6 +50,8 @@ public final class GroupRecordCodec {
     private static final int CLASSIC = 5;
     private static final int PENDING = 6;
     private static final int END = 7;
+    private static final int SHARE_EPOCH = 8;
+    private static final int SHARE_MEMBER = 9;
 
     private GroupRecordCodec() {}
 
@@ -81,6 +88,16 @@ public final class GroupRecordCodec {
                         key(END, end.group()).number(end.producerId()).toBytes(),
                         end(end).toBytes(),
                         FeatureLevel.TRANSACTIONS);
+            case GroupRecord.ShareEpoch(String group, var epoch) ->
+                new StateRecord(
+                        key(SHARE_EPOCH, group).toBytes(),
+                        value(epoch.map(e -> version(1).number(e))),
+                        FeatureLevel.QUEUES);
+            case GroupRecord.ShareMembership(String group, String id, var member) ->
+                new StateRecord(
+                        key(SHARE_MEMBER, group).text(id).toBytes(),
+                        value(member.map(m -> m.write(version(1)))),
+                        FeatureLevel.QUEUES);
         };
     }
 
@@ -103,6 +120,10 @@ public final class GroupRecordCodec {
             case CLASSIC -> new GroupRecord.Classic(group, read(value, 1, (from, version) -> ClassicCodec.read(from)));
             case PENDING -> pending(group, key, value);
             case END -> end(group, key, value);
+            case SHARE_EPOCH -> new GroupRecord.ShareEpoch(group, read(value, 1, (from, version) -> from.integer()));
+            case SHARE_MEMBER ->
+                new GroupRecord.ShareMembership(
+                        group, key.text(), read(value, 1, (from, version) -> ShareMember.read(from)));
             default -> throw new IllegalArgumentException("unknown type of group record: " + type);
         };
         key.end();

@@ -1,0 +1,38 @@
+package io.gokafka.broker.feature.contract;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The membership of the share groups that this broker coordinates. The group feature provides this.
+ *
+ * <p>Threading: safe for use by several threads; nothing blocks. Errors: the futures fail with a {@code RequestException}. Its code is
+ * {@code NOT_COORDINATOR} when another broker coordinates the group, and {@code UNKNOWN_GROUP} when the name belongs to a consumer group.
+ */
+public interface ShareGroups {
+    /** Completes when the share group exists. Fails with {@code UNKNOWN_GROUP} otherwise. */
+    CompletableFuture<Void> require(String group);
+
+    /**
+     * Runs an operation on a share group without members. This coordinator lets no member join until the operation has ended. Fails with
+     * {@code GROUP_NOT_EMPTY} when the group has members.
+     *
+     * @param create whether a missing group is created; else a missing group fails with {@code UNKNOWN_GROUP}
+     * @param operation must not block, and its future must complete in a bounded time
+     */
+    <T> CompletableFuture<T> whileEmpty(String group, boolean create, Supplier<CompletableFuture<T>> operation);
+
+    /** As {@link #whileEmpty} without an operation: a member may join right afterwards. */
+    default CompletableFuture<Void> requireEmpty(String group, boolean create) {
+        return whileEmpty(group, create, () -> CompletableFuture.completedFuture(null));
+    }
+
+    /**
+     * Names what deletes a share group's stored offsets and delivery state. Called at most once, while features are installed.
+     *
+     * @param deleteState gets the name of a group without members, must not block, and may be repeated. The group is deleted once the
+     *     future completes, and stays when the future fails
+     */
+    void beforeDeletion(Function<String, CompletableFuture<Void>> deleteState);
+}

@@ -1,0 +1,156 @@
+package io.gokafka.broker.feature.contract;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** The broker's keys for share groups. The defaults are Kafka's. */
+final class ShareKeys {
+    private static final Duration SHORTEST = Duration.ofMillis(50);
+    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final long MAX_ASSIGNMENT_INTERVAL = 15_000;
+    private static final long USUAL_MAX_BACKOFF = 300_000;
+
+    private static final Bounded<Duration> SESSION = times(
+            "session-timeout",
+            List.of("45s", "45s", "60s"),
+            "share.session.timeout.ms",
+            "A member of a share group without a heartbeat for this long is removed.");
+
+    private static final Bounded<Duration> HEARTBEAT = times(
+            "heartbeat-interval",
+            List.of("5s", "5s", "15s"),
+            "share.heartbeat.interval.ms",
+            "How often members of share groups send a heartbeat; less than group-share-session-timeout.");
+
+    private static final Bounded<Duration> LOCK = times(
+            "record-lock-duration",
+            List.of("30s", "15s", "60s"),
+            "share.record.lock.duration.ms",
+            "How long a member of a share group holds a record. A record that is not acknowledged by then is delivered again.");
+
+    private static final Bounded<Integer> DELIVERIES = counts(
+            "delivery-count-limit",
+            List.of(5, 2, 10),
+            2,
+            25,
+            "share.delivery.count.limit",
+            "How often a share group delivers a record at most.");
+
+    private static final Bounded<Integer> LOCKS = counts(
+            "partition-max-record-locks",
+            List.of(2_000, 100, 4_000),
+            100,
+            10_000,
+            "share.partition.max.record.locks",
+            "The most records of one partition that a share group has in flight.");
+
+    private static final ConfigKey<Duration> MAX_BACKOFF = ConfigKey.duration(
+            "group-share-max-retry-backoff",
+            "1h",
+            Duration.ZERO,
+            Duration.ofDays(7),
+            "The highest share.retry.backoff.ms and share.retry.backoff.max.ms that can be set for a group.");
+
+    static final ConfigKey<Integer> MAX_MEMBERS = ConfigKey.integer(
+            "group-share-max-members", 200, 1, 1_000, "The most members of one share group; one more is refused.");
+
+    static final ConfigKey<Integer> MAX_SESSIONS = ConfigKey.integer(
+            "group-share-max-sessions",
+            2_000,
+            1,
+            1_000_000,
+            "The most share sessions of this broker. A member has one session with each broker that it fetches from.");
+
+    static final ConfigKey<String> DEAD_LETTER_PREFIX = ConfigKey.text(
+            "dead-letter-topic-prefix",
+            "dlq.",
+            "Share groups write dead letters only to topics whose names begin with this text. Empty allows any name.");
+
+    static final List<ConfigKey<?>> ALL = Stream.concat(
+                    Stream.of(SESSION, HEARTBEAT, LOCK, DELIVERIES, LOCKS).flatMap(Bounded::keys),
+                    Stream.<ConfigKey<?>>of(MAX_BACKOFF, MAX_MEMBERS, MAX_SESSIONS, DEAD_LETTER_PREFIX))
+            .toList();
+
+    private ShareKeys() {}
+
+    /**
+     * The default and the allowed range of a group's number; times are in milliseconds.
+     *
+     * @param setBy the broker's settings that give the range, for people; may be empty
+     */
+    record Bounds(long usual, long min, long max, String setBy) {}
+
+    /** Empty for a setting that is no number. */
+    static Optional<Bounds> boundsOf(ShareGroupSetting setting, Settings settings) {
+        long backoff = settings.get(MAX_BACKOFF).toMillis();
+        return switch (setting) {
+            case SESSION_TIMEOUT -> Optional.of(SESSION.read(settings));
+            case HEARTBEAT_INTERVAL -> Optional.of(HEARTBEAT.read(settings));
+            case RECORD_LOCK_DURATION -> Optional.of(LOCK.read(settings));
+            case DELIVERY_COUNT_LIMIT -> Optional.of(DELIVERIES.read(settings));
+            case MAX_RECORD_LOCKS -> Optional.of(LOCKS.read(settings));
+            case RETRY_BACKOFF -> Optional.of(new Bounds(0, 0, backoff, MAX_BACKOFF.name()));
+            case MAX_RETRY_BACKOFF ->
+                Optional.of(new Bounds(Math.min(USUAL_MAX_BACKOFF, backoff), 0, backoff, MAX_BACKOFF.name()));
+            case ASSIGNMENT_INTERVAL -> Optional.of(new Bounds(1_000, 0, MAX_ASSIGNMENT_INTERVAL, ""));
+            case ASSIGNOR_OFFLOAD,
+                    AUTO_OFFSET_RESET,
+                    ISOLATION_LEVEL,
+                    RENEW_ENABLE,
+                    DEAD_LETTER_TOPIC,
+                    DEAD_LETTER_COPY -> Optional.empty();
+        };
+    }
+
+    /** The three keys of a number that a group can override. */
+    private record Bounded<T>(ConfigKey<T> usual, ConfigKey<T> min, ConfigKey<T> max, ToLongFunction<T> number) {
+        Stream<ConfigKey<?>> keys() {
+            return Stream.of(usual, min, max);
+        }
+
+        Bounds read(Settings settings) {
+            long lowest = number.applyAsLong(settings.get(min));
+            long highest = number.applyAsLong(settings.get(max));
+            if (lowest > highest) {
+                throw new ConfigException("setting '" + min.name() + "' is above " + max.name()
+                        + ": lower the first or raise the second");
+            }
+            return new Bounds(
+                    number.applyAsLong(settings.get(usual)), lowest, highest, min.name() + " and " + max.name());
+        }
+    }
+
+    /** The three values are the default, the lowest and the highest value of a group. */
+    private static Bounded<Duration> times(String name, List<String> values, String groupKey, String description) {
+        return new Bounded<>(
+                ConfigKey.duration("group-share-" + name, values.get(0), SHORTEST, LONGEST, own(description, groupKey)),
+                ConfigKey.duration(
+                        "group-share-min-" + name, values.get(1), SHORTEST, LONGEST, bound("lowest", groupKey)),
+                ConfigKey.duration(
+                        "group-share-max-" + name, values.get(2), SHORTEST, LONGEST, bound("highest", groupKey)),
+                Duration::toMillis);
+    }
+
+    private static Bounded<Integer> counts(
+            String name, List<Integer> values, int min, int max, String groupKey, String description) {
+        return new Bounded<>(
+                ConfigKey.integer("group-share-" + name, values.get(0), min, max, own(description, groupKey)),
+                ConfigKey.integer("group-share-min-" + name, values.get(1), min, max, bound("lowest", groupKey)),
+                ConfigKey.integer("group-share-max-" + name, values.get(2), min, max, bound("highest", groupKey)),
+                Integer::longValue);
+    }
+
+    private static String own(String description, String groupKey) {
+        return description + " A group overrides this with " + groupKey + ".";
+    }
+
+    private static String bound(String which, String groupKey) {
+        return "The " + which + " " + groupKey + " that can be set for a group.";
+    }
+}

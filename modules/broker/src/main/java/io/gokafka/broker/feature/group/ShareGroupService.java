@@ -1,0 +1,48 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.request.DeleteGroup;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.feature.contract.ShareGroups;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Finds the coordinator of a group for {@link ShareGroups}, and for deletions, which need the share feature. Safe for use by several threads. */
+final class ShareGroupService implements ShareGroups {
+    private final CoordinatorRuntime<GroupCoordinator> coordinators;
+    private volatile Function<String, CompletableFuture<Void>> deleteState =
+            _ -> CompletableFuture.completedFuture(null);
+
+    ShareGroupService(CoordinatorRuntime<GroupCoordinator> coordinators) {
+        this.coordinators = coordinators;
+    }
+
+    @Override
+    public CompletableFuture<Void> require(String group) {
+        return ask(group, coordinator -> coordinator.requireShareGroup(group));
+    }
+
+    @Override
+    public <T> CompletableFuture<T> whileEmpty(String group, boolean create, Supplier<CompletableFuture<T>> operation) {
+        return ask(group, coordinator -> coordinator.whileShareGroupIsEmpty(group, create, operation));
+    }
+
+    @Override
+    public void beforeDeletion(Function<String, CompletableFuture<Void>> deleteState) {
+        this.deleteState = deleteState;
+    }
+
+    /** Deletes a group of any type. */
+    CompletableFuture<DeleteGroup.Result> delete(DeleteGroup request) {
+        return ask(request.group(), coordinator -> coordinator.delete(request, deleteState));
+    }
+
+    private <T> CompletableFuture<T> ask(String group, Function<GroupCoordinator, CompletableFuture<T>> request) {
+        try {
+            return request.apply(coordinators.require(group));
+        } catch (RequestException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+}

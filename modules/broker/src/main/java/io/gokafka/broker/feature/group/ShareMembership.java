@@ -1,0 +1,231 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareGroupHeartbeat;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorErrors;
+import io.gokafka.broker.coordinator.LeaderTask;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.feature.group.share.ShareDecisions;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupRecord;
+import io.gokafka.broker.feature.group.state.GroupsState;
+import io.gokafka.broker.feature.group.state.Outcome;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
+import io.gokafka.broker.state.FeatureLevel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Drives the share groups of one partition: brings requests to {@link ShareDecisions}, and removes silent members. The deadlines of members are
+ * not stored, so a new leader gives each member a whole session.
+ *
+ * <p>Threading: safe for use by several threads; nothing blocks. Errors: see {@link GroupCoordinator}.
+ */
+final class ShareMembership {
+    private static final System.Logger LOG = System.getLogger(ShareMembership.class.getName());
+    private static final Duration EXPIRY_INTERVAL = Duration.ofMillis(500);
+
+    private final GroupWriter writer;
+    private final ShareDecisions decisions;
+    private final Function<String, ShareGroupConfig> configs;
+    private final Supplier<FeatureLevel> level;
+    private final CoordinatorClock clock;
+    private final MemberTimeouts timeouts;
+    private final LeaderTask expiry;
+    private final Map<MemberKey, Long> deadlines = new ConcurrentHashMap<>();
+
+    /** The groups that take no new member now, each with the number of operations that need the group empty. */
+    private final Map<String, Integer> closed = new ConcurrentHashMap<>();
+
+    private volatile long expiryDue;
+
+    private record MemberKey(String group, String member) {}
+
+    ShareMembership(
+            GroupWriter writer,
+            ShareDecisions decisions,
+            Function<String, ShareGroupConfig> configs,
+            Supplier<FeatureLevel> level,
+            CoordinatorClock clock,
+            MemberTimeouts timeouts) {
+        this.writer = writer;
+        this.decisions = decisions;
+        this.configs = configs;
+        this.level = level;
+        this.clock = clock;
+        this.timeouts = timeouts;
+        this.expiry = new LeaderTask(writer.operations(), this::expireAll, ShareMembership::report);
+        this.expiryDue = clock.deadline(Duration.ZERO);
+    }
+
+    CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(ShareGroupHeartbeat request, RequestContext caller) {
+        level.get().require(FeatureLevel.QUEUES, "share groups");
+        Limits.check(request);
+        ShareGroupConfig config = configs.apply(request.group());
+        MemberKey key = new MemberKey(request.group(), request.memberId());
+        // The decision may take long, and the member is not to blame for that.
+        deadlines.computeIfPresent(key, (_, _) -> clock.deadline(config.sessionTimeout()));
+        return writer.decide(
+                request.group(),
+                group -> {
+                    refuseConsumerGroup(group);
+                    if (request.memberEpoch() == ShareGroupHeartbeat.JOIN) {
+                        admit(group, key.member());
+                    }
+                    return decisions.heartbeat(group, request, caller, config.heartbeatInterval());
+                },
+                result -> request.memberEpoch() > ShareGroupHeartbeat.JOIN
+                        && result.memberEpoch() == request.memberEpoch());
+    }
+
+    /** Fails with {@code UNKNOWN_GROUP} unless the share group exists. */
+    CompletableFuture<Void> require(String name) {
+        Limits.checkGroup(name);
+        return writer.operations()
+                .readConfirmed(state -> {
+                    requireShareGroup(state.group(name));
+                    return true;
+                })
+                .thenAccept(_ -> {});
+    }
+
+    /** Runs an operation on a group without members, and refuses new members until the operation has ended. */
+    <T> CompletableFuture<T> whileEmpty(String name, boolean create, Supplier<CompletableFuture<T>> operation) {
+        level.get().require(FeatureLevel.QUEUES, "share groups");
+        Limits.checkGroup(name);
+        closed.merge(name, 1, Integer::sum);
+        return writer.decide(name, group -> create && !group.isShare() ? creation(group) : checkEmpty(group))
+                .thenCompose(_ -> operation.get())
+                .whenComplete((_, _) -> closed.computeIfPresent(name, (_, count) -> count == 1 ? null : count - 1));
+    }
+
+    /** Deletes a group without members. The stored state goes first, so that a failure leaves no state without a group. */
+    CompletableFuture<Boolean> delete(String name, Function<String, CompletableFuture<Void>> deleteState) {
+        return whileEmpty(
+                name,
+                false,
+                () -> deleteState
+                        .apply(name)
+                        .thenCompose(_ -> writer.decide(name, group -> {
+                            checkEmpty(group);
+                            return new Outcome<>(List.of(new GroupRecord.ShareEpoch(name, Optional.empty())), true);
+                        })));
+    }
+
+    /** Removes the members whose session has ended. Completes when that is done, never with a failure. */
+    CompletableFuture<Void> tick() {
+        return clock.isPast(expiryDue) ? expiry.run() : CompletableFuture.completedFuture(null);
+    }
+
+    void onLeadership() {
+        expiry.abandon();
+        deadlines.clear();
+        decisions.retain(_ -> false);
+    }
+
+    private void admit(Group group, String member) {
+        if (closed.containsKey(group.name()) && !group.shareMembers().containsKey(member)) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED,
+                    "the offsets of share group " + group.name() + " are being reset or deleted: try again");
+        }
+        if (!group.isShare()) {
+            writer.classic().release(group.name()); // ids that were offered to classic members
+        }
+    }
+
+    private Outcome<Boolean> creation(Group group) {
+        refuseConsumerGroup(group);
+        writer.classic().release(group.name());
+        return new Outcome<>(List.of(new GroupRecord.ShareEpoch(group.name(), Optional.of(0))), true);
+    }
+
+    private Outcome<Boolean> checkEmpty(Group group) {
+        requireShareGroup(group);
+        if (!group.shareMembers().isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.GROUP_NOT_EMPTY,
+                    "share group " + group.name() + " has "
+                            + group.shareMembers().size() + " members: stop them first");
+        }
+        return Outcome.unchanged(true);
+    }
+
+    private void requireShareGroup(Group group) {
+        refuseConsumerGroup(group);
+        if (!group.isShare()) {
+            throw new RequestException(ErrorCode.UNKNOWN_GROUP, "there is no share group " + group.name());
+        }
+    }
+
+    private void refuseConsumerGroup(Group group) {
+        if (!group.isShare()
+                && (!group.isVoid() || writer.classic().current(group).isPresent())) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_GROUP,
+                    "group " + group.name() + " is not a share group, but a consumer group: use another name, or"
+                            + " delete the consumer group");
+        }
+    }
+
+    private CompletableFuture<Void> expireAll() {
+        expiryDue = clock.deadline(EXPIRY_INTERVAL);
+        return writer.operations()
+                .readUnconfirmed(this::overdue)
+                .thenCompose(overdue -> CompletableFuture.allOf(
+                        overdue.stream().map(this::expire).toArray(CompletableFuture<?>[]::new)));
+    }
+
+    /** Also starts the sessions of new members, and forgets former members. */
+    private List<MemberKey> overdue(GroupsState state) {
+        deadlines
+                .keySet()
+                .removeIf(key -> !state.group(key.group()).shareMembers().containsKey(key.member()));
+        decisions.retain(name -> !state.group(name).shareMembers().isEmpty());
+        List<MemberKey> overdue = new ArrayList<>();
+        for (Group group : state.groups()) {
+            for (String member : group.shareMembers().keySet()) {
+                MemberKey key = new MemberKey(group.name(), member);
+                if (isOverdue(key)) {
+                    overdue.add(key);
+                }
+            }
+        }
+        return overdue;
+    }
+
+    private boolean isOverdue(MemberKey key) {
+        return clock.isPast(deadlines.computeIfAbsent(
+                key, _ -> clock.deadline(configs.apply(key.group()).sessionTimeout())));
+    }
+
+    private CompletableFuture<Void> expire(MemberKey key) {
+        return writer.<Boolean>decide(key.group(), group -> {
+                    List<GroupRecord> removal =
+                            isOverdue(key) ? ShareDecisions.removal(group, key.member()) : List.of();
+                    return new Outcome<>(removal, !removal.isEmpty());
+                })
+                .thenAccept(removed -> {
+                    if (removed) {
+                        timeouts.removed(key.group(), key.member(), "sent no heartbeat");
+                    }
+                });
+    }
+
+    private static void report(Throwable cause) {
+        LOG.log(
+                CoordinatorErrors.isRetriable(cause) ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,
+                "removing silent members of share groups failed, and is tried again soon",
+                cause);
+    }
+}

@@ -1,0 +1,196 @@
+package io.gokafka.broker.feature.group.share;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupState;
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareGroupHeartbeat;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupRecord;
+import io.gokafka.broker.feature.group.state.Outcome;
+import io.gokafka.broker.feature.group.state.PartitionSets;
+import io.gokafka.broker.feature.group.state.ShareMember;
+import io.gokafka.broker.feature.group.topics.Topics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Decides about the members of share groups. The caller has checked that the name does not belong to a consumer group.
+ *
+ * <p>A member's assignment changes only with the member's epoch. So a heartbeat with the previous epoch shows a lost answer, and gets the
+ * assignment again.
+ *
+ * <p>Threading: for the state's thread. Refusals are {@link RequestException}s.
+ */
+public final class ShareDecisions {
+    private static final String PROTOCOL_TYPE = "share";
+
+    private final Topics topics;
+    private final ShareTargets targets;
+    private final int maxMembers;
+
+    /** For the groups of one coordinator. */
+    public ShareDecisions(Topics topics, int maxMembers) {
+        this.topics = topics;
+        this.targets = new ShareTargets(topics);
+        this.maxMembers = maxMembers;
+    }
+
+    /** Lets a member join, stay or leave. */
+    public Outcome<ShareGroupHeartbeat.Result> heartbeat(
+            Group group, ShareGroupHeartbeat request, RequestContext caller, Duration interval) {
+        String id = request.memberId();
+        if (request.memberEpoch() == ShareGroupHeartbeat.LEAVE) {
+            return new Outcome<>(
+                    removal(group, id),
+                    new ShareGroupHeartbeat.Result(ShareGroupHeartbeat.LEAVE, Duration.ZERO, Optional.empty()));
+        }
+        ShareMember before = admitted(group, request, caller);
+        ShareMember after = updated(group, before, request, caller);
+        List<GroupRecord> changes = new ArrayList<>();
+        if (after.epoch() != group.shareEpoch().orElse(0)) {
+            changes.add(new GroupRecord.ShareEpoch(group.name(), Optional.of(after.epoch())));
+        }
+        if (!after.equals(before)) {
+            changes.add(new GroupRecord.ShareMembership(group.name(), id, Optional.of(after)));
+        }
+        boolean isTold = request.topics().isPresent() || request.memberEpoch() != after.epoch();
+        return new Outcome<>(
+                changes,
+                new ShareGroupHeartbeat.Result(
+                        after.epoch(),
+                        interval,
+                        isTold ? Optional.of(List.copyOf(after.assigned())) : Optional.empty()));
+    }
+
+    /** Removes a member; nothing when the group lacks it, so that leaving can be repeated. */
+    public static List<GroupRecord> removal(Group group, String memberId) {
+        return group.shareMembers().containsKey(memberId)
+                ? List.of(
+                        new GroupRecord.ShareMembership(group.name(), memberId, Optional.empty()),
+                        new GroupRecord.ShareEpoch(
+                                group.name(), Optional.of(group.shareEpoch().orElse(0) + 1)))
+                : List.of();
+    }
+
+    /** Frees what is remembered of all groups but those that pass a test. */
+    public void retain(Predicate<String> isKept) {
+        targets.retain(isKept);
+    }
+
+    /** A share group in a list of groups. */
+    public static ListGroups.Group brief(Group group) {
+        return new ListGroups.Group(
+                group.name(), state(group), group.shareMembers().size(), GroupType.SHARE, PROTOCOL_TYPE);
+    }
+
+    /** A share group with its members. */
+    public static DescribeGroup.Result describe(Group group) {
+        List<DescribeGroup.Member> members = group.shareMembers().entrySet().stream()
+                .map(member -> describe(member.getKey(), member.getValue()))
+                .toList();
+        return new DescribeGroup.Result(
+                group.name(),
+                state(group),
+                group.shareEpoch().orElse(0),
+                members,
+                GroupType.SHARE,
+                PROTOCOL_TYPE,
+                SimpleAssignor.NAME);
+    }
+
+    /** Refuses a request of a consumer group that names a share group. */
+    public static void refuseIfShare(Group group, ErrorCode code) {
+        if (group.isShare()) {
+            throw new RequestException(
+                    code,
+                    "group " + group.name() + " is not a consumer group, but a share group: use another name, or"
+                            + " delete the share group");
+        }
+    }
+
+    private static DescribeGroup.Member describe(String id, ShareMember member) {
+        List<TopicPartition> assigned = List.copyOf(member.assigned());
+        return new DescribeGroup.Member(
+                id,
+                member.clientId(),
+                member.remote(),
+                member.epoch(),
+                List.copyOf(member.topics()),
+                assigned,
+                new DescribeGroup.Details(
+                        Optional.empty(), member.rack(), Optional.empty(), assigned, Optional.empty()));
+    }
+
+    private static GroupState state(Group group) {
+        return group.shareMembers().isEmpty() ? GroupState.EMPTY : GroupState.STABLE;
+    }
+
+    /** The member as it is stored, or a blank one that joins. */
+    private ShareMember admitted(Group group, ShareGroupHeartbeat request, RequestContext caller) {
+        ShareMember known = group.shareMembers().get(request.memberId());
+        int epoch = request.memberEpoch();
+        if (known != null) {
+            if (epoch != ShareGroupHeartbeat.JOIN && epoch != known.epoch() && epoch != known.previousEpoch()) {
+                throw new RequestException(
+                        ErrorCode.FENCED_MEMBER_EPOCH,
+                        "member " + request.memberId() + " of share group " + group.name() + " has epoch "
+                                + known.epoch() + ", not " + epoch + ": join again");
+            }
+            return known;
+        }
+        if (epoch != ShareGroupHeartbeat.JOIN) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_MEMBER,
+                    "share group " + group.name() + " has no member " + request.memberId() + ": join again");
+        }
+        if (group.shareMembers().size() >= maxMembers) {
+            throw new RequestException(
+                    ErrorCode.GROUP_FULL,
+                    "share group " + group.name() + " has " + maxMembers
+                            + " members, and more are not allowed (group-share-max-members)");
+        }
+        return new ShareMember(
+                caller.clientId(), caller.remote(), Optional.empty(), new TreeSet<>(), 0, 0, PartitionSets.NONE, 0);
+    }
+
+    private ShareMember updated(Group group, ShareMember before, ShareGroupHeartbeat request, RequestContext caller) {
+        SortedSet<String> subscribed =
+                request.topics().<SortedSet<String>>map(TreeSet::new).orElse(before.topics());
+        SortedSet<TopicPartition> target = targets.of(group, request.memberId(), subscribed);
+        long hash = topicIdHash(target);
+        int groupEpoch = group.shareEpoch().orElse(0);
+        boolean isReassigned = !target.equals(before.assigned()) || hash != before.topicIdHash();
+        boolean isNewEpoch = !subscribed.equals(before.topics()) || (isReassigned && before.epoch() == groupEpoch);
+        int epoch = isNewEpoch ? groupEpoch + 1 : groupEpoch;
+        boolean joins = request.memberEpoch() == ShareGroupHeartbeat.JOIN;
+        return new ShareMember(
+                joins ? caller.clientId() : before.clientId(),
+                joins ? caller.remote() : before.remote(),
+                request.rack().or(before::rack),
+                subscribed,
+                epoch,
+                epoch == before.epoch() ? before.previousEpoch() : request.memberEpoch(),
+                target,
+                hash);
+    }
+
+    private long topicIdHash(SortedSet<TopicPartition> partitions) {
+        return partitions.stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .flatMap(topic -> topics.mark(topic).stream())
+                .mapToLong(
+                        mark -> mark.id().getMostSignificantBits() ^ mark.id().getLeastSignificantBits())
+                .sum();
+    }
+}
