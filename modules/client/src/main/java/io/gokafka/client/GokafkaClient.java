@@ -145,6 +145,11 @@ public final class GokafkaClient implements AutoCloseable {
         return new Links(caller);
     }
 
+    /** The schema registry. */
+    public Schemas schemas() {
+        return new Schemas(caller);
+    }
+
     /** Administration of brokers. */
     public Brokers brokers() {
         return new Brokers(caller);

@@ -29,6 +29,7 @@ class ExamplesTest {
             Pattern.compile("\\{@snippet :\\R(.*)\\R \\* }\\R(?= \\*/| \\*\\R)", Pattern.DOTALL);
     private static final String IMPORTS =
             "import io.gokafka.api.*; import io.gokafka.api.security.*; import io.gokafka.api.record.Header;"
+                    + " import io.gokafka.api.schema.SchemaFormats;"
                     + " import io.gokafka.api.request.*; import io.gokafka.client.*; import java.time.Duration; import java.util.*;";
 
     @TestFactory

@@ -1,6 +1,11 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.schema.ParsedSchema;
+import io.gokafka.api.schema.ReferencedSchema;
+import io.gokafka.api.schema.SchemaFormats;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A schema as its author writes it.
@@ -26,6 +31,25 @@ public record SchemaDefinition(String type, String text, List<Reference> referen
     /** A schema without references. */
     public SchemaDefinition(String type, String text) {
         this(type, text, List.of());
+    }
+
+    /**
+     * Parses the text, as {@link io.gokafka.api.schema.SchemaFormat#parse} does.
+     *
+     * @param dependencies as in {@link DescribeSchema.Result}
+     */
+    public ParsedSchema parse(SchemaFormats formats, List<SchemaDependency> dependencies) {
+        Set<String> names = new HashSet<>();
+        return formats.get(type)
+                .parse(
+                        text,
+                        dependencies.stream()
+                                .filter(dependency ->
+                                        names.add(dependency.reference().name()))
+                                .map(dependency -> new ReferencedSchema(
+                                        dependency.reference().name(),
+                                        dependency.schema().text()))
+                                .toList());
     }
 
     /**

@@ -1,0 +1,73 @@
+package io.gokafka.client;
+
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.schema.ParsedSchema;
+import io.gokafka.api.schema.SchemaException;
+import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.schema.WireFormat;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+
+/**
+ * Converts between JSON and keys or values in Confluent's wire format. The first use of an id asks the registry, and blocks and fails as the
+ * methods of {@link Schemas} do. JSON or bytes that do not fit their schema are a {@link SchemaException.InvalidData}, which names the field.
+ *
+ * {@snippet :
+ * String roundTrip(GokafkaClient client) {
+ *     SchemaCodec codec = client.schemas().codec(SchemaFormats.onClassPath());
+ *     int id = client.schemas().latest("orders-value").version().id();
+ *     byte[] value = codec.encode(id, "{\"item\":\"tea\"}", Optional.empty());
+ *     return codec.decode(value).json();
+ * }
+ * }
+ *
+ * <p><b>Threading.</b> Safe for use by several threads.
+ */
+public final class SchemaCodec {
+    private static final int MOST_CACHED = 1000;
+
+    private final Schemas schemas;
+    private final SchemaFormats formats;
+
+    /** The schema that was used longest ago is first. */
+    private final LinkedHashMap<Integer, ParsedSchema> cache = new LinkedHashMap<>(16, 0.75f, true);
+
+    SchemaCodec(Schemas schemas, SchemaFormats formats) {
+        this.schemas = schemas;
+        this.formats = formats;
+    }
+
+    /**
+     * The key or value for one JSON value.
+     *
+     * @param message which message of a Protobuf schema; empty for the first one, and for the other formats
+     */
+    public byte[] encode(int id, String json, Optional<String> message) {
+        return WireFormat.frame(id, schema(id).encode(json, message));
+    }
+
+    /** A key or value as JSON. {@link WireFormat#schemaId(byte[])} tells beforehand whether the bytes have an id. */
+    public ParsedSchema.Decoded decode(byte[] framed) {
+        byte[] payload = WireFormat.payload(framed);
+        return schema(WireFormat.schemaId(framed).orElseThrow()).decode(payload);
+    }
+
+    /** The parsed schema of an id. */
+    public ParsedSchema schema(int id) {
+        synchronized (cache) {
+            ParsedSchema known = cache.get(id);
+            if (known != null) {
+                return known;
+            }
+        }
+        DescribeSchema.Result found = schemas.describe(id);
+        ParsedSchema parsed = found.schema().parse(formats, found.dependencies());
+        synchronized (cache) {
+            cache.put(id, parsed);
+            if (cache.size() > MOST_CACHED) {
+                cache.pollFirstEntry();
+            }
+        }
+        return parsed;
+    }
+}
