@@ -19,6 +19,7 @@ final class CommandHabits {
             groups: group consumer-groups consumer-group kafka-consumer-groups kafka-groups
             transactions: transaction txn txns kafka-transactions
             brokers: broker
+            schemas: schema registry subjects
             plugins: plugin
             users: user
             acls: acl

@@ -39,6 +39,15 @@ public final class Commands {
             new CommandSpec("transactions list", "", "list the transactional producers, and what they are doing"),
             new CommandSpec("transactions describe", "NAME", "show a transactional producer and its open transaction"),
             new CommandSpec("transactions abort", "[NAME]", "abort a producer's transaction, or one that hangs"),
+            new CommandSpec("schemas list", "[SUBJECT]", "list the subjects of the schema registry, or their versions"),
+            new CommandSpec("schemas show", "SCHEMA", "show a schema, named as SUBJECT[@VERSION] or id:N"),
+            new CommandSpec("schemas register", "SUBJECT FILE", "add a schema to a subject"),
+            new CommandSpec(
+                    "schemas check", "SUBJECT FILE", "show whether a subject would accept a schema, and why not"),
+            new CommandSpec("schemas diff", "SCHEMA [SCHEMA]", "show the differences between two schemas"),
+            new CommandSpec("schemas delete", "SUBJECT", "delete a subject, or one of its versions"),
+            new CommandSpec("schemas settings", "[SUBJECT]", "show or change the compatibility level and the mode"),
+            new CommandSpec("schemas import", "", "copy another schema registry, with its ids and versions"),
             new CommandSpec("brokers list", "", "list the brokers of the cluster"),
             new CommandSpec("brokers describe", "ID", "show a broker's version, plugins, replicas and disk use"),
             new CommandSpec("brokers logs", "ID", "show the size of each log on a broker"),
@@ -118,6 +127,14 @@ public final class Commands {
             case "transactions list" -> new TransactionsListCommand();
             case "transactions describe" -> new TransactionsDescribeCommand();
             case "transactions abort" -> new TransactionsAbortCommand();
+            case "schemas list" -> new SchemasListCommand();
+            case "schemas show" -> new SchemasShowCommand();
+            case "schemas register" -> new SchemasRegisterCommand();
+            case "schemas check" -> new SchemasCheckCommand();
+            case "schemas diff" -> new SchemasDiffCommand();
+            case "schemas delete" -> new SchemasDeleteCommand();
+            case "schemas settings" -> new SchemasSettingsCommand();
+            case "schemas import" -> new SchemasImportCommand();
             case "brokers list" -> new BrokersListCommand();
             case "brokers describe" -> new BrokersDescribeCommand();
             case "brokers logs" -> new BrokersLogsCommand();

@@ -1,5 +1,6 @@
 package io.gokafka.cli.command;
 
+import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.cli.contact.Contact;
 import io.gokafka.cli.contact.Search;
 import io.gokafka.client.ClientConfig;
@@ -18,5 +19,10 @@ public interface Connector {
      */
     default Contact awaitBroker(Search search) throws InterruptedException {
         return new Contact(search.addresses(), false);
+    }
+
+    /** The formats by which schemas are read; by default, those on the class path. */
+    default SchemaFormats schemaFormats() {
+        return SchemaFormats.onClassPath();
     }
 }

@@ -6,6 +6,7 @@ import io.gokafka.api.request.Isolation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.schema.RecordDecoder;
 import io.gokafka.cli.text.RecordTemplate;
 import io.gokafka.cli.text.StartPosition;
 import io.gokafka.client.Consumer;
@@ -69,6 +70,12 @@ final class ConsumeCommand implements Command {
                     "read_committed: only records of committed transactions, and those without one (default: all)")
     private Isolation isolation = Isolation.READ_UNCOMMITTED;
 
+    @Parameter(
+            names = "--decode",
+            order = 7,
+            description = "Show each key and value that begins with a schema id as JSON")
+    private boolean decode;
+
     @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();
 
@@ -81,8 +88,9 @@ final class ConsumeCommand implements Command {
         invocation.plain().end();
         Optional<StartPosition> start = start();
         checkTogether(start);
-        RecordSink sink = sink(invocation);
-        try (GokafkaClient client = connection.connect(invocation, Duration.ofSeconds(30));
+        LateClient late = new LateClient(connection, invocation, Duration.ofSeconds(30));
+        RecordSink sink = sink(invocation, new RecordDecoder(late::codec));
+        try (GokafkaClient client = late.get();
                 Consumer consumer = client.consumer(consumerConfig(start))) {
             Reading reading = new Reading(
                     client, consumer, sink, new Reading.Plan(target, start, group != null, follow, isolation));
@@ -135,10 +143,15 @@ final class ConsumeCommand implements Command {
         return output.isJson() || "json".equals(format);
     }
 
-    private RecordSink sink(Invocation invocation) {
+    private RecordSink sink(Invocation invocation, RecordDecoder decoder) {
         long limit = maxMessages == null ? Long.MAX_VALUE : maxMessages;
         try {
             RecordTemplate template = format == null || isJson() ? RecordTemplate.VALUE : RecordTemplate.parse(format);
+            if (decode) {
+                return isJson()
+                        ? RecordSink.decodedJson(invocation.terminal(), limit, decoder)
+                        : RecordSink.decodedText(invocation.terminal(), limit, template, decoder);
+            }
             return isJson()
                     ? RecordSink.json(invocation.terminal(), limit)
                     : RecordSink.text(invocation.terminal(), limit, template);

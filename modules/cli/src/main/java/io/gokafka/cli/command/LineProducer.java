@@ -3,6 +3,7 @@ package io.gokafka.cli.command;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.io.RecordLines;
 import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.schema.PartEncoder;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.JsonRecord;
 import io.gokafka.cli.text.Progress;
@@ -114,16 +115,30 @@ final class LineProducer {
     }
 
     private boolean isRecord(RecordLines.Line line) {
-        return !options.isJson() || line.value().length > 0;
+        boolean isJson = options.isJson() || (maker.values().hasSchema() && !options.hasKeys());
+        return !isJson || line.value().length > 0;
     }
 
     private ProducerRecord record(RecordLines.Line line) {
+        try {
+            return encoded(line);
+        } catch (PartEncoder.Misfit e) {
+            throw CliException.failed("line " + line.number() + " of " + options.source() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private ProducerRecord encoded(RecordLines.Line line) {
         if (!options.isJson()) {
             noteOutputOfConsume(line);
             return maker.make(options.hasKeys() ? line.key() : key, line.value());
         }
         try {
-            return maker.make(JsonRecord.parse(line.value()), options.keepsPartitions());
+            return maker.make(
+                    JsonRecord.parse(
+                            line.value(),
+                            maker.keys().hasSchema(),
+                            maker.values().hasSchema()),
+                    options.keepsPartitions());
         } catch (IllegalArgumentException e) {
             throw CliException.failed(
                     "line " + line.number() + " of " + options.source() + " is no record for --input json: "

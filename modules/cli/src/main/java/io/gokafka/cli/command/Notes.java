@@ -26,6 +26,7 @@ final class Notes {
 
                   gokafka produce 127.0.0.1:9092 orders 0 "first message"
                   gokafka produce --topic orders --key-separator : --file orders.txt
+                  gokafka produce orders '{"item": "tea"}' --value-schema latest
 
                 """;
             case "consume" -> """
@@ -71,6 +72,35 @@ final class Notes {
 
                   gokafka transactions abort billing-1
                   gokafka transactions abort --topic orders --partition 0 --start-offset 1742
+
+                """;
+            case "schemas register" -> """
+                FILE is - for standard input. A schema that the subject has already changes nothing.
+
+                  gokafka schemas register orders-value order.avsc
+                  gokafka schemas register orders-value order.proto --reference money.proto=money@1
+
+                """;
+            case "schemas check" -> """
+                Changes nothing. The exit code is 0 when the schema would be accepted, 1 when it is incompatible or invalid,
+                2 for a wrong command line or a missing file, and 3 when the cluster does not answer.
+
+                  gokafka schemas check orders-value order.avsc
+
+                """;
+            case "schemas diff" -> """
+                A schema is SUBJECT[@VERSION] or id:N. One version alone is compared with the version before it.
+
+                  gokafka schemas diff orders-value
+                  gokafka schemas diff orders-value@1 orders-value@3
+                  gokafka schemas diff orders-value --file order.avsc
+
+                """;
+            case "schemas import" -> """
+                Copies all subjects, also softly deleted versions, and the compatibility levels. Run it again to copy what is
+                new, or after an interruption. Nothing here is overwritten: an id with another meaning here is reported.
+
+                  gokafka schemas import --from https://registry.example.com --source-config registry.properties
 
                 """;
             case "brokers balance" -> """

@@ -1,6 +1,7 @@
 package io.gokafka.cli.command;
 
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.broker.config.Installation;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.cli.contact.Contact;
@@ -15,8 +16,16 @@ public final class PluginConnector implements Connector {
 
     @Override
     public GokafkaClient connect(ClientConfig config) {
-        var folders = Installation.current().pluginFolders(Settings.defaults());
-        return GokafkaClient.connect(config, Plugins.discover(folders).clientTransport(TRANSPORT));
+        return GokafkaClient.connect(config, plugins().clientTransport(TRANSPORT));
+    }
+
+    @Override
+    public SchemaFormats schemaFormats() {
+        return plugins().schemaFormats();
+    }
+
+    private static Plugins plugins() {
+        return Plugins.discover(Installation.current().pluginFolders(Settings.defaults()));
     }
 
     @Override

@@ -10,12 +10,14 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.schema.PartEncoder;
 import io.gokafka.cli.text.HeaderList;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.Producer;
 import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.RecordMetadata;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +47,9 @@ final class ProduceCommand implements Command {
     private Acks acks = Acks.ALL;
 
     @ParametersDelegate
+    private final SchemaOptions schemas = new SchemaOptions();
+
+    @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @ParametersDelegate
@@ -55,25 +60,44 @@ final class ProduceCommand implements Command {
         TargetOptions.Target target = targetOptions.resolve(connection, invocation.plain());
         @Nullable String value = invocation.plain().next();
         invocation.plain().end();
-        RecordMaker maker = new RecordMaker(target, headerList());
-        checkTogether(value, target);
-        LineProducer lines = new LineProducer(lineOptions, output, maker, keyBytes(), invocation);
-        if (value == null) {
-            lineOptions.check();
-            checkSource(invocation.terminal(), target);
-            lines.checkFile();
-        }
-        ProducerConfig config = producerConfig();
-        try (GokafkaClient client = connection.connect(invocation, Duration.ofSeconds(30));
-                Producer producer = client.producer(config)) {
-            if (value != null) {
-                produceOne(producer, maker.make(keyBytes(), value.getBytes(StandardCharsets.UTF_8)), invocation);
+        try (LateClient client = new LateClient(connection, invocation, Duration.ofSeconds(30))) {
+            RecordMaker maker = new RecordMaker(
+                    target,
+                    headerList(),
+                    new PartEncoder(schemas.key(target.topic()), client::schemas, client::codec),
+                    new PartEncoder(schemas.value(target.topic()), client::schemas, client::codec));
+            checkTogether(value, target);
+            if (value == null) {
+                lineOptions.check();
+                checkSource(invocation.terminal(), target);
+            }
+            maker.keys().prepare();
+            maker.values().prepare();
+            if (value == null) {
+                produceLines(client, maker, invocation);
             } else {
-                checkPartition(client, target);
-                lines.run(producer);
+                produceOne(client, record(maker, value), invocation);
             }
         }
         return ExitCode.OK;
+    }
+
+    private void produceLines(LateClient client, RecordMaker maker, Invocation invocation) throws IOException {
+        LineProducer lines = new LineProducer(lineOptions, output, maker, keyBytes(), invocation);
+        lines.checkFile();
+        ProducerConfig config = producerConfig();
+        try (Producer producer = client.get().producer(config)) {
+            checkPartition(client.get(), maker.target());
+            lines.run(producer);
+        }
+    }
+
+    private ProducerRecord record(RecordMaker maker, String value) {
+        try {
+            return maker.make(keyBytes(), value.getBytes(StandardCharsets.UTF_8));
+        } catch (PartEncoder.Misfit e) {
+            throw CliException.failed(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** What was typed as a record may have been taken for something else: then there is nothing to write. */
@@ -132,13 +156,22 @@ final class ProduceCommand implements Command {
         if (key != null && lineOptions.isJson()) {
             throw CliException.usage("--key and --input json exclude each other; leave out one of them");
         }
+        if (schemas.hasKeySchema() && key == null && !lineOptions.hasKeys() && !lineOptions.isJson()) {
+            throw CliException.usage("--key-schema needs keys; add --key, --key-separator or --input json");
+        }
         if (target.partition().isPresent() && lineOptions.keepsPartitions()) {
             throw CliException.usage("a partition and --keep-partitions exclude each other; leave out one of them");
         }
     }
 
-    private void produceOne(Producer producer, ProducerRecord record, Invocation invocation) throws Exception {
-        RecordMetadata sent = producer.send(record).get();
+    private void produceOne(LateClient client, ProducerRecord record, Invocation invocation) throws Exception {
+        ProducerConfig config = producerConfig();
+        try (Producer producer = client.get().producer(config)) {
+            tell(producer.send(record).get(), invocation);
+        }
+    }
+
+    private void tell(RecordMetadata sent, Invocation invocation) {
         String place = sent.partition() + (sent.offset() >= 0 ? "@" + sent.offset() : " (not acknowledged)");
         output.showLine(
                 invocation.out(),

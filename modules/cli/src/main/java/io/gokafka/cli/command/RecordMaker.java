@@ -1,9 +1,11 @@
 package io.gokafka.cli.command;
 
 import io.gokafka.api.record.Header;
+import io.gokafka.cli.schema.PartEncoder;
 import io.gokafka.cli.text.JsonRecord;
 import io.gokafka.client.ProducerRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +14,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target where to
  * @param headers of each of them
+ * @param keys encodes the keys that have a schema; throws {@link PartEncoder.Misfit}
+ * @param values the same for the values
  */
-record RecordMaker(TargetOptions.Target target, List<Header> headers) {
+record RecordMaker(TargetOptions.Target target, List<Header> headers, PartEncoder keys, PartEncoder values) {
     ProducerRecord make(byte @Nullable [] key, byte @Nullable [] value) {
-        ProducerRecord record = ProducerRecord.of(target.topic(), key, value);
+        ProducerRecord record = ProducerRecord.of(
+                target.topic(), keys.encode(key, Optional.empty()), values.encode(value, Optional.empty()));
         if (!headers.isEmpty()) {
             record = record.withHeaders(headers);
         }
@@ -33,8 +38,8 @@ record RecordMaker(TargetOptions.Target target, List<Header> headers) {
         return new ProducerRecord(
                 target.topic(),
                 keepsPartition ? line.partition() : target.partition(),
-                line.key(),
-                line.value(),
+                keys.encode(line.key(), line.keySchema()),
+                values.encode(line.value(), line.valueSchema()),
                 Stream.concat(line.headers().stream(), headers.stream()).toList(),
                 line.timestamp());
     }

@@ -4,6 +4,8 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Record;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.schema.DecodedText;
+import io.gokafka.cli.schema.RecordDecoder;
 import io.gokafka.cli.text.Progress;
 import io.gokafka.cli.text.RecordJson;
 import io.gokafka.cli.text.RecordTemplate;
@@ -39,6 +41,18 @@ final class RecordSink {
 
     static RecordSink json(Terminal terminal, long limit) {
         return new RecordSink(terminal, limit, new RecordJson()::write);
+    }
+
+    static RecordSink decodedText(Terminal terminal, long limit, RecordTemplate template, RecordDecoder decoder) {
+        DecodedText decoded = new DecodedText(decoder, terminal.err());
+        return new RecordSink(
+                terminal,
+                limit,
+                (partition, record, out) -> template.write(partition, decoded.of(partition, record), out));
+    }
+
+    static RecordSink decodedJson(Terminal terminal, long limit, RecordDecoder decoder) {
+        return new RecordSink(terminal, limit, new RecordJson(decoder::decode)::write);
     }
 
     boolean isFull() {

@@ -3,6 +3,7 @@ package io.gokafka.cli.error;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.transport.TransportException;
 import io.gokafka.client.OperationTimeoutException;
@@ -32,6 +33,7 @@ public record ErrorReport(String message, ExitCode exitCode, boolean isDefect) {
             case RequestException e -> report(e.getMessage(), exitCode(e.code()));
             case OperationTimeoutException e -> report(e.getMessage(), ExitCode.UNREACHABLE);
             case ConfigException e -> report(e.getMessage(), ExitCode.USAGE);
+            case SchemaException e -> report(e.getMessage(), ExitCode.FAILED);
             case StorageException e -> report(e.getMessage(), ExitCode.FAILED);
             case TransportException e -> report(e.getMessage(), ExitCode.FAILED);
             case CompletionException e when e.getCause() != null -> of(e.getCause());

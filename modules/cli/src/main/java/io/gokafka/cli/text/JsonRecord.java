@@ -1,5 +1,10 @@
 package io.gokafka.cli.text;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
@@ -11,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -21,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value null for a tombstone
  * @param timestamp milliseconds since 1970; empty when the line has none, or a negative one
+ * @param keySchema the schema that the line names for its key; the key is JSON text then
+ * @param valueSchema the same for the value
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record JsonRecord(
@@ -28,8 +36,55 @@ public record JsonRecord(
         OptionalLong timestamp,
         byte @Nullable [] key,
         byte @Nullable [] value,
-        List<Header> headers) {
+        List<Header> headers,
+        Optional<Schema> keySchema,
+        Optional<Schema> valueSchema) {
     private static final String BASE64 = "Base64";
+
+    /** The schema by which a key or a value was decoded, and which of its Protobuf messages. */
+    public record Schema(int id, Optional<String> message) {}
+
+    /** The fields of a line that are about the key, or about the value. They come in any order. */
+    private static final class Part {
+        private final String name;
+        private JsonElement content = JsonNull.INSTANCE;
+        private byte @Nullable [] binary;
+        private int schemaId;
+        private Optional<String> message = Optional.empty();
+
+        Part(String name) {
+            this.name = name;
+        }
+
+        void read(JsonReader json, String field) throws IOException {
+            switch (field.substring(name.length())) {
+                case "" -> content = JsonParser.parseReader(json);
+                case BASE64 -> binary = JsonRecord.bytes(json, field);
+                case "SchemaId" -> schemaId = (int) number(json, field, 1, Integer.MAX_VALUE);
+                default ->
+                    message = Optional.ofNullable(JsonRecord.bytes(json, field))
+                            .map(text -> new String(text, StandardCharsets.UTF_8));
+            }
+        }
+
+        /** Without a schema id, a string is the record's text, as it is without schemas. */
+        byte @Nullable [] bytes(boolean isEncoded) {
+            if (binary != null || (schemaId == 0 && content.isJsonNull())) {
+                return binary;
+            }
+            if (schemaId == 0 && content instanceof JsonPrimitive text && text.isString()) {
+                return text.getAsString().getBytes(StandardCharsets.UTF_8);
+            }
+            if (schemaId == 0 && !isEncoded) {
+                throw new IllegalArgumentException("\"" + name + "\" must be a string or null");
+            }
+            return content.toString().getBytes(StandardCharsets.UTF_8);
+        }
+
+        Optional<Schema> schema() {
+            return schemaId == 0 || binary != null ? Optional.empty() : Optional.of(new Schema(schemaId, message));
+        }
+    }
 
     /**
      * Reads a line. The value must be there, and unknown fields are refused: a slip must not become a tombstone, or lose a key.
@@ -37,23 +92,28 @@ public record JsonRecord(
      * @throws IllegalArgumentException that says what is wrong
      */
     public static JsonRecord parse(byte[] line) {
+        return parse(line, false, false);
+    }
+
+    /** The same where flags have chosen schemas. A key or a value that is encoded may be any JSON value. */
+    public static JsonRecord parse(byte[] line, boolean encodesKey, boolean encodesValue) {
         String text = Texts.utf8(line).orElseThrow(() -> new IllegalArgumentException("it is not UTF-8"));
         JsonReader json = new JsonReader(new StringReader(text));
         json.setStrictness(Strictness.STRICT);
         try {
-            JsonRecord record = record(json);
+            JsonRecord record = record(json, encodesKey, encodesValue);
             expect(json, JsonToken.END_DOCUMENT, "it has more than one JSON object");
             return record;
-        } catch (IOException e) {
+        } catch (IOException | JsonParseException e) {
             throw new IllegalArgumentException("it is not valid JSON", e);
         }
     }
 
-    private static JsonRecord record(JsonReader json) throws IOException {
+    private static JsonRecord record(JsonReader json, boolean encodesKey, boolean encodesValue) throws IOException {
         OptionalInt partition = OptionalInt.empty();
         long timestamp = -1;
-        byte @Nullable [] key = null;
-        byte @Nullable [] value = null;
+        Part key = new Part("key");
+        Part value = new Part("value");
         List<Header> headers = List.of();
         Set<String> seen = new HashSet<>();
         expect(json, JsonToken.BEGIN_OBJECT, "it is not a JSON object");
@@ -61,11 +121,11 @@ public record JsonRecord(
         while (json.hasNext()) {
             String name = name(json, seen);
             switch (name) {
-                case "topic", "offset" -> json.skipValue();
+                case "topic", "offset", "keyError", "valueError" -> json.skipValue();
                 case "partition" -> partition = OptionalInt.of((int) number(json, name, 0, Integer.MAX_VALUE));
                 case "timestamp" -> timestamp = number(json, name, Long.MIN_VALUE, Long.MAX_VALUE);
-                case "key", "keyBase64" -> key = bytes(json, name);
-                case "value", "valueBase64" -> value = bytes(json, name);
+                case "key", "keyBase64", "keySchemaId", "keyMessage" -> key.read(json, name);
+                case "value", "valueBase64", "valueSchemaId", "valueMessage" -> value.read(json, name);
                 case "headers" -> headers = headers(json);
                 default -> throw unknown(name, "key, keyBase64, value, valueBase64, headers, timestamp, partition");
             }
@@ -74,8 +134,17 @@ public record JsonRecord(
         if (!seen.contains("value")) {
             throw new IllegalArgumentException("it has no \"value\"; a tombstone has \"value\":null");
         }
+        if (key.schemaId != 0 && !seen.contains("key")) {
+            throw new IllegalArgumentException("it has \"keySchemaId\" and no \"key\"");
+        }
         return new JsonRecord(
-                partition, timestamp < 0 ? OptionalLong.empty() : OptionalLong.of(timestamp), key, value, headers);
+                partition,
+                timestamp < 0 ? OptionalLong.empty() : OptionalLong.of(timestamp),
+                key.bytes(encodesKey),
+                value.bytes(encodesValue),
+                headers,
+                key.schema(),
+                value.schema());
     }
 
     private static List<Header> headers(JsonReader json) throws IOException {
@@ -139,7 +208,7 @@ public record JsonRecord(
     }
 
     private static long number(JsonReader json, String name, long least, long most) throws IOException {
-        String form = "\"" + name + "\" must be a whole number" + (least == 0 ? " from 0" : "");
+        String form = "\"" + name + "\" must be a whole number" + (least >= 0 ? " from " + least : "");
         expect(json, JsonToken.NUMBER, form);
         long number;
         try {

@@ -65,6 +65,11 @@ public final class JsonWriter {
         return write(json -> json.value(value));
     }
 
+    /** A value that is JSON on one line already. */
+    public JsonWriter raw(String value) {
+        return write(json -> json.jsonValue(value));
+    }
+
     /** A named string, or null. */
     public JsonWriter field(String name, @Nullable String value) {
         return name(name).value(value);

@@ -5,6 +5,7 @@ import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Record;
 import io.gokafka.cli.io.Output;
 import java.util.Base64;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,18 @@ import org.jspecify.annotations.Nullable;
 public final class RecordJson {
     private final JsonWriter json = new JsonWriter();
 
+    private final Function<byte @Nullable [], Decoding> decoder;
+
+    /** Decodes nothing. */
+    public RecordJson() {
+        this(_ -> Decoding.PLAIN);
+    }
+
+    /** Writes what the decoder can decode as JSON values, each with its {@code keySchemaId} or {@code valueSchemaId}. */
+    public RecordJson(Function<byte @Nullable [], Decoding> decoder) {
+        this.decoder = decoder;
+    }
+
     /** Writes a record. */
     public void write(TopicPartition partition, Record record, Output out) {
         json.clear();
@@ -22,8 +35,8 @@ public final class RecordJson {
                 .field("partition", partition.partition())
                 .field("offset", record.offset())
                 .field("timestamp", record.timestamp());
-        bytes("key", record.key());
-        bytes("value", record.value());
+        part("key", record.key());
+        part("value", record.value());
         json.name("headers").array();
         for (Header header : record.headers()) {
             json.object().field("key", header.key());
@@ -31,6 +44,20 @@ public final class RecordJson {
             json.endObject();
         }
         out.line(json.endArray().endObject().toString());
+    }
+
+    private void part(String name, byte @Nullable [] bytes) {
+        switch (decoder.apply(bytes)) {
+            case Decoding.Plain() -> bytes(name, bytes);
+            case Decoding.Json decoded -> {
+                json.name(name).raw(decoded.json()).field(name + "SchemaId", decoded.schemaId());
+                decoded.message().ifPresent(message -> json.field(name + "Message", message));
+            }
+            case Decoding.Failed failed -> {
+                bytes(name, bytes);
+                json.field(name + "Error", failed.reason());
+            }
+        }
     }
 
     private void bytes(String name, byte @Nullable [] bytes) {

@@ -1,0 +1,50 @@
+package io.gokafka.cli.schema;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Record;
+import io.gokafka.cli.text.Decoding;
+import io.gokafka.cli.text.Texts;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces keys and values by their JSON, for output as text. Reports the first failure of each schema id. For one thread. */
+public final class DecodedText {
+    private static final int MOST_NOTES = 20;
+
+    private final RecordDecoder decoder;
+    private final PrintStream err;
+    private final Set<Integer> reported = new HashSet<>();
+
+    /** Failures are reported to {@code err}. */
+    public DecodedText(RecordDecoder decoder, PrintStream err) {
+        this.decoder = decoder;
+        this.err = err;
+    }
+
+    /** The record, with JSON in the place of what was decoded. */
+    public Record of(TopicPartition partition, Record record) {
+        return new Record(
+                record.offset(),
+                record.timestamp(),
+                text("key", record.key(), partition, record.offset()),
+                text("value", record.value(), partition, record.offset()),
+                record.headers());
+    }
+
+    private byte @Nullable [] text(String part, byte @Nullable [] bytes, TopicPartition partition, long offset) {
+        Decoding decoding = decoder.decode(bytes);
+        if (decoding instanceof Decoding.Json decoded) {
+            return decoded.json().getBytes(StandardCharsets.UTF_8);
+        }
+        if (decoding instanceof Decoding.Failed(int id, String reason)
+                && reported.size() < MOST_NOTES
+                && reported.add(id)) {
+            err.println("gokafka: the " + part + " of " + partition + "@" + offset + " is written as bytes: "
+                    + Texts.printable(reason) + "; --output json gives the reason for each record");
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,99 @@
+package io.gokafka.cli.schema;
+
+import io.gokafka.api.request.AlterSchemaConfig;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaMode;
+import io.gokafka.api.request.SchemaSettings;
+import io.gokafka.client.Schemas;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Copies settings during an import, and keeps a subject in mode {@code IMPORT} while the subject is changed. The registry's own mode stays, so
+ * other subjects work as usual, and a read-only registry can be imported into. For one thread.
+ */
+final class ImportedSettings {
+    private final Schemas target;
+    private final boolean isDryRun;
+    private final Consumer<String> problems;
+
+    /** The subjects that this import has put into mode {@code IMPORT}, with their earlier settings. */
+    private final Map<String, SchemaSettings> before = new HashMap<>();
+
+    private int changed;
+
+    ImportedSettings(Schemas target, boolean isDryRun, Consumer<String> problems) {
+        this.target = target;
+        this.isDryRun = isDryRun;
+        this.problems = problems;
+    }
+
+    int changed() {
+        return changed;
+    }
+
+    /** Lets a subject take given ids and versions, until {@link #copy}. */
+    void beginImport(String subject) {
+        if (!before.containsKey(subject)) {
+            SchemaSettings own = target.settings(subject).own();
+            target.setMode(subject, Optional.of(SchemaMode.IMPORT), true);
+            before.put(subject, own);
+        }
+    }
+
+    /** Sets what the source has set, and ends the mode {@code IMPORT}, also one that an interrupted import has left. */
+    void copy(String subject, SchemaSettings wanted) {
+        boolean isRegistry = subject.equals(SchemaSettings.REGISTRY);
+        try {
+            SchemaSettings own = target.settings(subject).own();
+            copyConfig(subject, wanted, own, isRegistry);
+            if (!isRegistry) {
+                copyMode(
+                        subject,
+                        wanted.mode(),
+                        before.getOrDefault(subject, own).mode());
+            }
+        } catch (RequestException e) {
+            if (!RegistryImport.REFUSALS.contains(e.code())) {
+                throw e;
+            }
+            problems.accept("the settings of " + (isRegistry ? "the registry" : subject) + ": " + e.getMessage());
+        }
+    }
+
+    private void copyConfig(String subject, SchemaSettings wanted, SchemaSettings own, boolean isRegistry) {
+        SchemaSettings now = isRegistry ? inEffect() : own;
+        AlterSchemaConfig change = new AlterSchemaConfig(
+                subject,
+                wanted.compatibility().filter(_ -> !wanted.compatibility().equals(now.compatibility())),
+                wanted.normalize().filter(_ -> !wanted.normalize().equals(now.normalize())),
+                false);
+        int count = (change.compatibility().isPresent() ? 1 : 0)
+                + (change.normalize().isPresent() ? 1 : 0);
+        if (count > 0 && !isDryRun) {
+            if (!isRegistry) {
+                beginImport(subject);
+            }
+            target.alter(change);
+        }
+        changed += count;
+    }
+
+    /** A source tells its defaults as settings of its registry. */
+    private SchemaSettings inEffect() {
+        var registry = target.settings(SchemaSettings.REGISTRY);
+        return new SchemaSettings(
+                Optional.of(registry.compatibility()), Optional.of(registry.normalize()), Optional.empty());
+    }
+
+    private void copyMode(String subject, Optional<SchemaMode> wanted, Optional<SchemaMode> earlier) {
+        Optional<SchemaMode> kept = earlier.filter(mode -> mode != SchemaMode.IMPORT);
+        Optional<SchemaMode> mode = wanted.or(() -> kept);
+        if (!isDryRun && (before.containsKey(subject) || !mode.equals(earlier))) {
+            target.setMode(subject, mode, false);
+        }
+        changed += mode.equals(kept) ? 0 : 1;
+    }
+}

@@ -1,0 +1,27 @@
+package io.gokafka.cli.schema;
+
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaSettings;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What another registry holds.
+ *
+ * @param versions sorted by version within each subject
+ * @param settings by subject, and those of {@link SchemaSettings#REGISTRY}
+ * @param notes what the registry has and an import leaves out, for people
+ */
+public record RegistryContent(List<Version> versions, Map<String, SchemaSettings> settings, List<String> notes) {
+    /** One version of a subject. */
+    public record Version(String subject, int version, int id, SchemaDefinition schema, boolean deleted) {
+        SchemaName.Version name() {
+            return new SchemaName.Version(subject, version);
+        }
+
+        @Override
+        public String toString() {
+            return subject + "@" + version;
+        }
+    }
+}

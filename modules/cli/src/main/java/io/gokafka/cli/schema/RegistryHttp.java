@@ -1,0 +1,189 @@
+package io.gokafka.cli.schema;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import io.gokafka.api.security.ClientSecurity;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Texts;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+
+/**
+ * Reads from another registry's REST API. Follows no redirect, so the login goes only to the address that the user has named. Failures are
+ * {@link CliException}s. Safe for use by several threads.
+ */
+public final class RegistryHttp implements AutoCloseable {
+    private static final int MOST_BYTES = 32 << 20;
+    private static final int ATTEMPTS = 5;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final Set<Integer> PASSING = Set.of(429, 500, 502, 503, 504);
+    private static final int MOST_QUOTED = 300;
+
+    private final URI address;
+    private final Optional<ClientSecurity> login;
+    private final Duration timeout;
+    private final HttpClient http;
+
+    /** The timeout holds for each request. */
+    public RegistryHttp(URI address, Optional<ClientSecurity> login, Duration timeout) {
+        this.address = address;
+        this.login = login;
+        this.timeout = timeout;
+        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+        login.ifPresent(security -> builder.sslContext(security.tls()));
+        http = builder.build();
+    }
+
+    /** Reads the value of {@code --from}. The messages quote no URL, as a URL may hold a password. */
+    public static URI address(String url) {
+        if (url.contains("@")) {
+            throw CliException.usage("--from: a password would stand in the process list; write"
+                    + " basic.auth.user.info=USER:PASSWORD into a file, and add --source-config FILE");
+        }
+        try {
+            URI uri = new URI(url.replaceFirst("/+$", ""));
+            boolean isHttp = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+            if (isHttp && uri.getRawAuthority() != null && uri.getHost() == null) {
+                throw CliException.usage(
+                        "--from: the host's name or the port is not valid in a URL; give its IP address");
+            }
+            if (isHttp
+                    && uri.getHost() != null
+                    && uri.getPort() <= 65_535
+                    && uri.getQuery() == null
+                    && uri.getFragment() == null) {
+                return uri;
+            }
+        } catch (URISyntaxException e) {
+            // The same message as for the other faults.
+        }
+        throw CliException.usage("--from needs one URL, as http://HOST:8081 or https://HOST/PATH");
+    }
+
+    /** A subject as one segment of a path. */
+    static String segment(String subject) {
+        return URLEncoder.encode(subject, UTF_8).replace("+", "%20");
+    }
+
+    /** The answer to a GET; empty for status 404. */
+    Optional<JsonElement> find(String path) {
+        HttpResponse<String> answer = answer(path);
+        if (answer.statusCode() == 404) {
+            return Optional.empty();
+        }
+        if (answer.statusCode() != 200) {
+            throw refusal(path, answer);
+        }
+        return Optional.of(json(answer.body()).orElseThrow(() -> notARegistry(path)));
+    }
+
+    /** For an answer that has another form than a registry's. */
+    CliException notARegistry(String path) {
+        return CliException.failed(
+                address + " does not answer GET " + path + " as a schema registry does; check the URL of --from");
+    }
+
+    private HttpResponse<String> answer(String path) {
+        try {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    HttpResponse<String> answer = send(path);
+                    if (attempt == ATTEMPTS || !PASSING.contains(answer.statusCode())) {
+                        return answer;
+                    }
+                } catch (IOException e) {
+                    if (attempt == ATTEMPTS || e instanceof ConnectException || e instanceof SSLException) {
+                        throw unreachable(e);
+                    }
+                }
+                Thread.sleep(FIRST_PAUSE.multipliedBy(1L << (attempt - 1)));
+            }
+        } catch (TimeoutException e) {
+            throw CliException.of(
+                    ExitCode.UNREACHABLE,
+                    address + " has not answered within " + timeout.toSeconds() + " s; nothing was imported",
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CliException.of(ExitCode.INTERRUPTED, "interrupted while reading " + address, e);
+        }
+    }
+
+    private HttpResponse<String> send(String path) throws IOException, InterruptedException, TimeoutException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
+                .header("Accept", "application/vnd.schemaregistry.v1+json, application/json");
+        login.flatMap(ClientSecurity::authorization).ifPresent(value -> request.header("Authorization", value.get()));
+        CompletableFuture<HttpResponse<String>> answer =
+                http.sendAsync(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(UTF_8), MOST_BYTES));
+        try {
+            return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    private CliException unreachable(IOException e) {
+        if (e instanceof SSLException) {
+            return CliException.failed(
+                    "TLS with " + address + " fails: " + e.getMessage()
+                            + "; a private CA is named by ssl.ca.location in the file of --source-config",
+                    e);
+        }
+        String why = e.getMessage() == null ? "no connection can be made" : e.getMessage();
+        return CliException.of(ExitCode.UNREACHABLE, address + " cannot be read: " + why + "; nothing was imported", e);
+    }
+
+    private CliException refusal(String path, HttpResponse<String> answer) {
+        String message = json(answer.body()).orElse(null) instanceof JsonObject error
+                        && error.get("message") instanceof JsonPrimitive text
+                ? text.getAsString()
+                : "";
+        String quoted = message.isEmpty()
+                ? ""
+                : " (" + Texts.printable(message.substring(0, Math.min(message.length(), MOST_QUOTED))) + ")";
+        String advice = switch (answer.statusCode()) {
+            case 401, 403 ->
+                "; give a login that may read all subjects by basic.auth.user.info in the file of --source-config";
+            case 301, 302, 307, 308 -> "; redirects are not followed, so give the final URL";
+            default -> "";
+        };
+        return CliException.failed(address + " answers GET " + path + " with status " + answer.statusCode() + quoted
+                + advice + "; nothing was imported");
+    }
+
+    private static Optional<JsonElement> json(String body) {
+        try {
+            return Optional.of(JsonParser.parseString(body));
+        } catch (JsonParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

@@ -1,0 +1,179 @@
+package io.gokafka.cli.schema;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.FindSchemaVersion;
+import io.gokafka.api.request.ListSchemas;
+import io.gokafka.api.request.RegisterSchema;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.cli.schema.RegistryContent.Version;
+import io.gokafka.client.Schemas;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Copies the content of another registry into this one. Overwrites no schema, and can be repeated: it copies only what is missing. A version
+ * that cannot be copied is reported, and so are the versions that reference it. For one use, by one thread.
+ */
+public final class RegistryImport {
+    /** Refusals of one version or setting. Any other failure ends the import. */
+    static final Set<ErrorCode> REFUSALS = Set.of(
+            ErrorCode.INVALID_REQUEST,
+            ErrorCode.INVALID_SUBJECT,
+            ErrorCode.INVALID_SCHEMA,
+            ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED,
+            ErrorCode.SCHEMA_REFERENCED,
+            ErrorCode.SUBJECT_DENIED);
+
+    private final Schemas target;
+    private final RegistryContent source;
+    private final boolean isDryRun;
+    private final ImportedSettings settings;
+    private final Map<SchemaName.Version, ListSchemas.Entry> hereByName = new HashMap<>();
+    private final Map<Integer, ListSchemas.Entry> hereById = new HashMap<>();
+
+    /** The versions that are here as they are at the source. */
+    private final Set<SchemaName.Version> copied = new HashSet<>();
+
+    private final List<String> problems = new ArrayList<>();
+    private int imported;
+    private int deleted;
+
+    /** A dry run changes nothing, and does not find the schemas that this registry cannot parse. */
+    public RegistryImport(Schemas target, RegistryContent source, boolean isDryRun) {
+        this.target = target;
+        this.source = source;
+        this.isDryRun = isDryRun;
+        settings = new ImportedSettings(target, isDryRun, problems::add);
+    }
+
+    /** Imports the versions, then their soft deletions, then the settings. */
+    public ImportReport run() {
+        for (ListSchemas.Entry entry : target.all("", true)) {
+            hereByName.put(
+                    new SchemaName.Version(
+                            entry.version().subject(), entry.version().version()),
+                    entry);
+            hereById.put(entry.version().id(), entry);
+        }
+        List<Version> ordered = referencesFirst(source.versions());
+        for (Version version : ordered) {
+            attempt(version, () -> copy(version));
+        }
+        for (Version version : ordered.reversed()) {
+            attempt(version, () -> deleteIfDeleted(version));
+        }
+        source.settings().forEach(settings::copy);
+        return new ImportReport(
+                imported, copied.size() - imported, deleted, settings.changed(), source.notes(), List.copyOf(problems));
+    }
+
+    /** Each version comes after those that it references, and after the earlier versions of its subject. */
+    static List<Version> referencesFirst(List<Version> versions) {
+        Map<String, Deque<Version>> waiting = new HashMap<>();
+        versions.forEach(version -> waiting.computeIfAbsent(version.subject(), _ -> new ArrayDeque<>())
+                .add(version));
+        List<Version> ordered = new ArrayList<>();
+        for (Version version : versions) {
+            addUpTo(version.subject(), version.version(), waiting, ordered);
+        }
+        return ordered;
+    }
+
+    private static void addUpTo(String subject, int last, Map<String, Deque<Version>> waiting, List<Version> ordered) {
+        Deque<Version> ofSubject = waiting.getOrDefault(subject, new ArrayDeque<>());
+        while (!ofSubject.isEmpty() && ofSubject.getFirst().version() <= last) {
+            Version next = ofSubject.removeFirst();
+            next.schema()
+                    .references()
+                    .forEach(reference -> addUpTo(reference.subject(), reference.version(), waiting, ordered));
+            ordered.add(next);
+        }
+    }
+
+    private void attempt(Version version, Runnable step) {
+        try {
+            step.run();
+        } catch (RequestException e) {
+            if (!REFUSALS.contains(e.code())) {
+                throw e;
+            }
+            problems.add(version + " (id " + version.id() + "): " + e.getMessage());
+        }
+    }
+
+    private void copy(Version version) {
+        Optional<String> obstacle = obstacle(version);
+        if (obstacle.isPresent()) {
+            problems.add(version + " (id " + version.id() + "): " + obstacle.get());
+            return;
+        }
+        if (!hereByName.containsKey(version.name())) {
+            if (!isDryRun) {
+                settings.beginImport(version.subject());
+                var _ = target.register(new RegisterSchema(
+                        version.subject(), version.schema(), false, version.id(), version.version()));
+            }
+            imported++;
+        }
+        copied.add(version.name());
+    }
+
+    private Optional<String> obstacle(Version version) {
+        if (version.id() < 1 || version.version() < 1) {
+            return Optional.of("ids and versions begin with 1 here");
+        }
+        for (SchemaDefinition.Reference reference : version.schema().references()) {
+            // A version of this name that was not copied would be another schema than the source means.
+            if (!copied.contains(new SchemaName.Version(reference.subject(), reference.version()))) {
+                return Optional.of(
+                        "it references " + reference.subject() + "@" + reference.version() + ", which is not imported");
+            }
+        }
+        ListSchemas.Entry sameName = hereByName.get(version.name());
+        if (sameName != null && sameName.version().id() != version.id()) {
+            return Optional.of("this version has id " + sameName.version().id() + " here");
+        }
+        return Optional.ofNullable(hereById.get(version.id()))
+                .filter(here -> !isSame(here, version.schema()))
+                .map(here -> "this id is another schema here, that of "
+                        + here.version().subject() + "@" + here.version().version());
+    }
+
+    /** Registries print one schema in different ways, so this registry is asked when the texts differ. */
+    private boolean isSame(ListSchemas.Entry here, SchemaDefinition schema) {
+        if (here.schema().equals(schema)) {
+            return true;
+        }
+        try {
+            return target.find(new FindSchemaVersion(here.version().subject(), schema, false, true))
+                    .schema()
+                    .equals(here.schema());
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNKNOWN_SCHEMA && e.code() != ErrorCode.INVALID_SCHEMA) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private void deleteIfDeleted(Version version) {
+        ListSchemas.Entry before = hereByName.get(version.name());
+        if (version.deleted()
+                && copied.contains(version.name())
+                && (before == null || !before.version().deleted())) {
+            if (!isDryRun) {
+                settings.beginImport(version.subject());
+                target.deleteVersion(version.subject(), version.version(), false);
+            }
+            deleted++;
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.gokafka.cli.schema;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.gokafka.api.request.CompatibilityLevel;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMode;
+import io.gokafka.api.request.SchemaSettings;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.schema.RegistryContent.Version;
+import io.gokafka.cli.text.Amounts;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/** Reads all of another registry, by the routes that Confluent's, Redpanda's and Karapace's registries have in common. For one use. */
+public final class RegistryReader {
+    private static final int AT_ONCE = 8;
+
+    /** Confluent's registry may cut a longer list of subjects, and then takes an offset. */
+    private static final int PERHAPS_CUT = 1000;
+
+    /** The names of subjects in other contexts begin so. Each context has ids of its own. */
+    private static final String CONTEXT = ":.";
+
+    private record Listed(String subject, int version, boolean deleted) {}
+
+    private final RegistryHttp http;
+    private final AtomicInteger withRules = new AtomicInteger();
+
+    /** Many subjects share a schema, which is kept once. */
+    private final Map<SchemaDefinition, SchemaDefinition> shared = new ConcurrentHashMap<>();
+
+    /** A reader that has asked nothing yet. */
+    public RegistryReader(RegistryHttp http) {
+        this.http = http;
+    }
+
+    /** All subjects of the default context. The registry is read piece by piece, so changes during the reading may be missing. */
+    public RegistryContent read() {
+        Set<String> all = subjects();
+        List<String> subjects =
+                all.stream().filter(name -> !name.startsWith(CONTEXT)).toList();
+        List<Listed> listed = each(subjects, this::listed).flatMap(List::stream).toList();
+        List<Version> versions =
+                each(listed, this::version).flatMap(Optional::stream).toList();
+        Map<String, SchemaSettings> settings = new LinkedHashMap<>();
+        settings.put(SchemaSettings.REGISTRY, config("/config", Optional.empty()));
+        List<String> notes = new ArrayList<>();
+        boolean copiesModes = copiesModes(notes);
+        each(subjects, subject -> Map.entry(subject, settings(subject, copiesModes)))
+                .forEachOrdered(entry -> settings.put(entry.getKey(), entry.getValue()));
+        if (subjects.size() < all.size()) {
+            notes.add("Left out: " + Amounts.plural(all.size() - subjects.size(), "subject")
+                    + " in other contexts, as this registry has no contexts.");
+        }
+        if (withRules.get() > 0) {
+            notes.add("Left out: the rule sets and the metadata of " + Amounts.plural(withRules.get(), "version")
+                    + ". Serialisers that use this registry will not run those rules, nor encrypt fields.");
+        }
+        return new RegistryContent(versions, settings, notes);
+    }
+
+    private static <T, R> Stream<R> each(List<T> items, Function<T, R> read) {
+        return items.stream().gather(Gatherers.mapConcurrent(AT_ONCE, read));
+    }
+
+    private Set<String> subjects() {
+        Set<String> names = new TreeSet<>();
+        String first = "/subjects?deleted=true";
+        for (String path = first; ; path = first + "&offset=" + names.size()) {
+            List<String> page = list(path, JsonElement::getAsString).orElseThrow(() -> http.notARegistry(first));
+            if (!names.addAll(page) || page.size() < PERHAPS_CUT) {
+                return names;
+            }
+        }
+    }
+
+    /** The full list is read first. So a version that is registered between the two requests is not taken for a deleted one. */
+    private List<Listed> listed(String subject) {
+        String path = "/subjects/" + RegistryHttp.segment(subject) + "/versions";
+        List<Integer> all = list(path + "?deleted=true", JsonElement::getAsInt).orElse(List.of());
+        Set<Integer> live = new HashSet<>(list(path, JsonElement::getAsInt).orElse(List.of()));
+        return all.stream()
+                .sorted()
+                .map(version -> new Listed(subject, version, !live.contains(version)))
+                .toList();
+    }
+
+    /** Empty when the version was removed since it was listed. */
+    private Optional<Version> version(Listed listed) {
+        String path = "/subjects/" + RegistryHttp.segment(listed.subject()) + "/versions/" + listed.version()
+                + "?deleted=true";
+        return parsed(path, answer -> {
+            JsonObject json = answer.getAsJsonObject();
+            if (json.get("ruleSet") instanceof JsonObject || json.get("metadata") instanceof JsonObject) {
+                withRules.incrementAndGet();
+            }
+            SchemaDefinition schema = new SchemaDefinition(
+                    field(json, "schemaType").map(JsonPrimitive::getAsString).orElse(SchemaDefinition.AVRO),
+                    required(json, "schema").getAsString(),
+                    json.get("references") instanceof JsonArray references
+                            ? references.asList().stream()
+                                    .map(RegistryReader::reference)
+                                    .toList()
+                            : List.of());
+            return new Version(
+                    listed.subject(),
+                    listed.version(),
+                    required(json, "id").getAsInt(),
+                    shared.computeIfAbsent(schema, same -> same),
+                    listed.deleted());
+        });
+    }
+
+    private static SchemaDefinition.Reference reference(JsonElement element) {
+        JsonObject json = element.getAsJsonObject();
+        return new SchemaDefinition.Reference(
+                required(json, "name").getAsString(),
+                required(json, "subject").getAsString(),
+                required(json, "version").getAsInt());
+    }
+
+    /** A source is often made read-only for the move, and some registries then tell that mode for each subject. */
+    private boolean copiesModes(List<String> notes) {
+        try {
+            return !isReadOnly("/mode");
+        } catch (CliException e) {
+            if (e.exitCode() != ExitCode.FAILED) {
+                throw e;
+            }
+            notes.add("Left out: the modes of subjects, as the source refuses GET /mode.");
+            return false;
+        }
+    }
+
+    private SchemaSettings settings(String subject, boolean withMode) {
+        String segment = RegistryHttp.segment(subject);
+        boolean isReadOnly = withMode && isReadOnly("/mode/" + segment);
+        return config("/config/" + segment, isReadOnly ? Optional.of(SchemaMode.READONLY) : Optional.empty());
+    }
+
+    private boolean isReadOnly(String path) {
+        return parsed(path, JsonElement::getAsJsonObject)
+                .flatMap(json -> constant(json, "mode", SchemaMode.values()))
+                .filter(mode -> mode == SchemaMode.READONLY || mode == SchemaMode.READONLY_OVERRIDE)
+                .isPresent();
+    }
+
+    private SchemaSettings config(String path, Optional<SchemaMode> mode) {
+        JsonObject json = parsed(path, JsonElement::getAsJsonObject).orElseGet(JsonObject::new);
+        return new SchemaSettings(
+                constant(json, "compatibilityLevel", CompatibilityLevel.values()),
+                field(json, "normalize").map(JsonPrimitive::getAsBoolean),
+                mode);
+    }
+
+    private <T> Optional<List<T>> list(String path, Function<JsonElement, T> item) {
+        return parsed(
+                path, json -> json.getAsJsonArray().asList().stream().map(item).toList());
+    }
+
+    private <T> Optional<T> parsed(String path, Function<JsonElement, T> read) {
+        Optional<JsonElement> answer = http.find(path);
+        try {
+            return answer.map(read);
+        } catch (IllegalStateException | UnsupportedOperationException | NumberFormatException e) {
+            throw http.notARegistry(path); // Gson's exceptions for a value of another kind
+        }
+    }
+
+    private static <E extends Enum<E>> Optional<E> constant(JsonObject json, String name, E[] all) {
+        return field(json, name)
+                .flatMap(text -> Arrays.stream(all)
+                        .filter(constant -> constant.name().equalsIgnoreCase(text.getAsString()))
+                        .findFirst());
+    }
+
+    private static JsonPrimitive required(JsonObject json, String name) {
+        return field(json, name).orElseThrow(() -> new IllegalStateException("no " + name));
+    }
+
+    private static Optional<JsonPrimitive> field(JsonObject json, String name) {
+        return json.get(name) instanceof JsonPrimitive value ? Optional.of(value) : Optional.empty();
+    }
+}

@@ -1,0 +1,93 @@
+package io.gokafka.cli.schema;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.io.TextInput;
+import io.gokafka.cli.text.Texts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Reads a schema's file, and tells its format. */
+public final class SchemaFile {
+    /** UTF-8 takes up to three bytes for a {@code char}. */
+    private static final int MOST_BYTES = 3 * SchemaLimits.MAX_TEXT_LENGTH;
+
+    private static final Set<String> ONLY_IN_AVRO = Set.of("record", "enum", "fixed", "map", "int", "long", "bytes");
+    private static final Pattern PROTOBUF = Pattern.compile("(?m)^[ \\t]*+(syntax[ \\t]*+=|message[ \\t]++\\w)");
+
+    private SchemaFile() {}
+
+    /** The text of a file, or of standard input for {@code -}. A file that is missing is a fault of the command line. */
+    public static String text(String file, InputStream standardInput) throws IOException {
+        if (file.equals("-")) {
+            return read("standard input", standardInput);
+        }
+        try (InputStream in = Files.newInputStream(existing(file))) {
+            return read(file, in);
+        }
+    }
+
+    /** The format by the file's name, or else by its content. Avro's schemas are often kept in {@code .json} files. */
+    public static Optional<String> type(String file, String text) {
+        String name = file.toLowerCase(Locale.ROOT);
+        if (name.endsWith(".avsc") || name.endsWith(".avro")) {
+            return Optional.of(SchemaDefinition.AVRO);
+        }
+        if (name.endsWith(".proto") || PROTOBUF.matcher(text).find()) {
+            return Optional.of(SchemaDefinition.PROTOBUF);
+        }
+        JsonObject json = object(text);
+        String type = json.get("type") instanceof JsonPrimitive word ? word.getAsString() : "";
+        if (ONLY_IN_AVRO.contains(type)) {
+            return Optional.of(SchemaDefinition.AVRO);
+        }
+        boolean isJson =
+                name.endsWith(".json") || json.has("$schema") || json.has("properties") || type.equals("object");
+        return isJson ? Optional.of(SchemaDefinition.JSON) : Optional.empty();
+    }
+
+    private static JsonObject object(String text) {
+        try {
+            return JsonParser.parseString(text) instanceof JsonObject object ? object : new JsonObject();
+        } catch (JsonParseException e) {
+            return new JsonObject(); // the registry tells the line and the column
+        }
+    }
+
+    private static Path existing(String file) {
+        try {
+            Path path = Path.of(file);
+            if (Files.exists(path) && !Files.isDirectory(path)) {
+                return path;
+            }
+        } catch (InvalidPathException e) {
+            // The same message as for a file that is missing.
+        }
+        throw CliException.usage("there is no file '" + file + "'; give the schema's file, or - for standard input");
+    }
+
+    private static String read(String source, InputStream in) throws IOException {
+        byte[] bytes = TextInput.utf8(in).readNBytes(MOST_BYTES + 1);
+        if (bytes.length > MOST_BYTES) {
+            throw CliException.failed(source + " is too long for a schema, which has at most "
+                    + SchemaLimits.MAX_TEXT_LENGTH + " characters");
+        }
+        String text = Texts.utf8(bytes).orElseThrow(() -> CliException.failed(source + " is not UTF-8 text"));
+        if (text.isBlank()) {
+            throw CliException.failed(source + " is empty; give a schema");
+        }
+        return text;
+    }
+}
