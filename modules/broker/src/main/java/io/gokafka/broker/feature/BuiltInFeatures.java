@@ -8,6 +8,7 @@ import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
 import io.gokafka.broker.feature.schema.SchemaFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
+import io.gokafka.broker.feature.validation.ValidationFeature;
 import java.util.List;
 
 /** The features of a released broker. This is the only class that names them. */
@@ -18,6 +19,7 @@ public final class BuiltInFeatures {
     public static List<BrokerFeature> all() {
         return List.of(
                 new SchemaFeature(),
+                new ValidationFeature(),
                 new TransactionFeature(CoordinatorClock.system()),
                 new GroupFeature(CoordinatorClock.system()),
                 new BalanceFeature(),

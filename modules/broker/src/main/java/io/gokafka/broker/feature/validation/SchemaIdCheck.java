@@ -1,0 +1,186 @@
+package io.gokafka.broker.feature.validation;
+
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.broker.feature.contract.SchemaDirectory;
+import io.gokafka.broker.feature.validation.UsedSchemas.Use;
+import io.gokafka.broker.partition.SchemaCheck;
+import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.topic.SchemaDemands;
+import io.gokafka.broker.topic.SchemaDemands.Strategy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Accepts a key or a value whose schema id is a version of the subject that the topic's strategy names. What this broker knows is enough to
+ * accept a record. Only an answer of the registry's leader can refuse an id.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class SchemaIdCheck implements SchemaCheck {
+    private static final int MOST_NAMED = 5;
+
+    private final SchemaDirectory registry;
+    private final RecordNames names;
+
+    SchemaIdCheck(SchemaDirectory registry, RecordNames names) {
+        this.registry = registry;
+        this.names = names;
+    }
+
+    @Override
+    public void check(String topic, SchemaDemands demands, RecordBatch batch, Duration patience) {
+        List<Part> parts = new ArrayList<>(2);
+        for (Part part : Part.values()) {
+            if (part.of(demands).isOn()) {
+                parts.add(part);
+            }
+        }
+        new Run(topic, demands, new UsedSchemas(batch, parts, Set.of()), patience).checkAll();
+    }
+
+    /** The check of one batch. */
+    private final class Run {
+        private final String topic;
+        private final SchemaDemands demands;
+        private final Duration patience;
+        private final long began = System.nanoTime();
+        private UsedSchemas used;
+
+        Run(String topic, SchemaDemands demands, UsedSchemas used, Duration patience) {
+            this.topic = topic;
+            this.demands = demands;
+            this.used = used;
+            this.patience = patience;
+        }
+
+        void checkAll() {
+            Set<Use> uses = used.all();
+            for (Use use : uses) {
+                if (use.id() == UsedSchemas.NO_ID) {
+                    throw refusal(
+                            use,
+                            "it does not begin with a zero byte and a schema id. Write it with a serialiser of the"
+                                    + " schema registry, or with 'gokafka produce --"
+                                    + use.part().word() + "-schema'");
+                }
+            }
+            Set<Integer> protobufIds = idsWhoseMessageCounts(uses);
+            if (!protobufIds.isEmpty()) {
+                used = new UsedSchemas(used.batch(), used.parts(), protobufIds);
+                uses = used.all();
+            }
+            uses.forEach(this::checkSubject);
+        }
+
+        private Set<Integer> idsWhoseMessageCounts(Set<Use> uses) {
+            Set<Integer> ids = new HashSet<>();
+            for (Use use : uses) {
+                if (strategy(use) != Strategy.TOPIC_NAME
+                        && schema(use).schema().type().equals(SchemaDefinition.PROTOBUF)) {
+                    ids.add(use.id());
+                }
+            }
+            return ids;
+        }
+
+        private void checkSubject(Use use) {
+            String subject = switch (strategy(use)) {
+                case TOPIC_NAME -> topic + "-" + use.part().word();
+                case RECORD_NAME -> recordName(use);
+                case TOPIC_RECORD_NAME -> topic + "-" + recordName(use);
+            };
+            Optional<DescribeSchema.Result> known = registry.known(use.id());
+            if ((known.isPresent() && isIn(known.get(), subject)) || isIn(confirmed(use), subject)) {
+                return;
+            }
+            throw refusal(
+                    use,
+                    "schema id " + use.id() + " is no version of subject '" + Printable.text(subject) + "' ("
+                            + strategy(use).text() + "), or that version is deleted. Register the schema under that"
+                            + " subject, or give the producer and the topic the same subject name strategy");
+        }
+
+        private static boolean isIn(DescribeSchema.Result schema, String subject) {
+            for (SchemaVersion version : schema.versions()) {
+                if (!version.deleted() && version.subject().equals(subject)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private Strategy strategy(Use use) {
+            return use.part().of(demands).strategy();
+        }
+
+        private String recordName(Use use) {
+            return names.of(schema(use), use.message())
+                    .orElseThrow(() -> refusal(
+                            use,
+                            strategy(use).text() + " needs the name of an Avro record, a Protobuf message or a JSON"
+                                    + " Schema's title, and schema id " + use.id()
+                                    + " has no such name for the record"));
+        }
+
+        private DescribeSchema.Result schema(Use use) {
+            return registry.known(use.id()).orElseGet(() -> confirmed(use));
+        }
+
+        private DescribeSchema.Result confirmed(Use use) {
+            if (System.nanoTime() - began > patience.toNanos()) {
+                throw noAnswer("the request's time is up");
+            }
+            Optional<DescribeSchema.Result> answer;
+            try {
+                answer = registry.confirm(use.id());
+            } catch (RequestException e) {
+                throw noAnswer(String.valueOf(e.getMessage()));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw noAnswer("the request was given up");
+            }
+            return answer.orElseThrow(
+                    () -> refusal(
+                            use,
+                            "this cluster's registry has no schema id " + use.id()
+                                    + ". Point the producer's schema.registry.url at this cluster, or run 'gokafka schemas import'"));
+        }
+
+        /** The registry's own codes would mislead: they tell a producer that its batch may be written, or that another broker leads. */
+        private RequestException noAnswer(String why) {
+            return new RequestException(
+                    ErrorCode.OVERLOADED,
+                    "topic '" + topic + "' demands schema ids, and the schema registry has not answered (" + why
+                            + "): nothing was written; try again");
+        }
+
+        private RequestException refusal(Use use, String why) {
+            List<Integer> records = used.recordsWith(use);
+            String word = use.part().word();
+            String message = "topic '" + topic + "' refuses the " + word + " of " + named(records) + " (confluent."
+                    + word + ".schema.validation): " + why;
+            return new Failure(ErrorCode.INVALID_RECORD, message, Optional.empty(), records).toException();
+        }
+
+        private String named(List<Integer> records) {
+            if (used.batch().recordCount() == 1) {
+                return "the record";
+            }
+            List<String> first =
+                    records.stream().limit(MOST_NAMED).map(String::valueOf).toList();
+            return (records.size() == 1 ? "record " : "records ") + String.join(", ", first)
+                    + (records.size() > MOST_NAMED ? " and " + (records.size() - MOST_NAMED) + " more" : "")
+                    + " of a batch of " + used.batch().recordCount();
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.gokafka.broker.feature.validation;
+
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.record.RawRecords;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.Varint;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.api.schema.WireFormat;
+import io.gokafka.broker.partition.Unfolding;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads which schemas the records of a batch use. Null keys and values use none. Each method throws {@link RequestException} with
+ * {@code INVALID_RECORD} when the records cannot be read.
+ *
+ * @param parts the parts that are read
+ * @param protobufIds the ids whose message indexes are read too
+ */
+record UsedSchemas(RecordBatch batch, List<Part> parts, Set<Integer> protobufIds) {
+    /** The registry's ids begin with 1. */
+    static final int NO_ID = 0;
+
+    /** Bounds the memory, and the questions to the registry. */
+    static final int MOST = 1000;
+
+    /** No schema has a message at this place. */
+    private static final List<Integer> MALFORMED = List.of(-1);
+
+    /**
+     * What a key or a value says about its schema.
+     *
+     * @param id {@link #NO_ID} when the bytes are not in the wire format
+     * @param message the path to a Protobuf message; empty for the first message, and when the path was not read
+     */
+    record Use(Part part, int id, List<Integer> message) {}
+
+    /** The different uses, in the order of the records. */
+    Set<Use> all() {
+        return read(records -> {
+            Set<Use> uses = new LinkedHashSet<>();
+            for (RawRecord record : records) {
+                for (Part part : parts) {
+                    Use use = use(record, part);
+                    if (use != null && uses.add(use) && uses.size() > MOST) {
+                        throw new RequestException(
+                                ErrorCode.INVALID_RECORD,
+                                "the batch's records use more than " + MOST + " schemas: send smaller batches");
+                    }
+                }
+            }
+            return uses;
+        });
+    }
+
+    /** The records with a use, counted from 0. */
+    List<Integer> recordsWith(Use wanted) {
+        return read(records -> {
+            List<Integer> found = new ArrayList<>();
+            int index = 0;
+            for (RawRecord record : records) {
+                if (wanted.equals(use(record, wanted.part()))) {
+                    found.add(index);
+                }
+                index++;
+            }
+            return found;
+        });
+    }
+
+    private @Nullable Use use(RawRecord record, Part part) {
+        ByteBuffer bytes = part.of(record);
+        if (bytes == null) {
+            return null;
+        }
+        int id = WireFormat.schemaId(bytes).orElse(NO_ID);
+        boolean hasIndexes = !protobufIds.isEmpty() && protobufIds.contains(id);
+        return new Use(part, id, hasIndexes ? indexes(bytes.position(WireFormat.HEADER_LENGTH)) : List.of());
+    }
+
+    private static List<Integer> indexes(ByteBuffer payload) {
+        try {
+            int count = Varint.readInt(payload);
+            if (count < 0 || count > SchemaLimits.MAX_DEPTH) {
+                return MALFORMED;
+            }
+            List<Integer> indexes = new ArrayList<>(count);
+            while (indexes.size() < count) {
+                indexes.add(Varint.readInt(payload));
+            }
+            return indexes;
+        } catch (InvalidBatchException e) {
+            return MALFORMED;
+        }
+    }
+
+    private <T> T read(Function<RawRecords, T> look) {
+        try {
+            return Unfolding.of(batch, look);
+        } catch (InvalidBatchException e) {
+            throw new RequestException(
+                    ErrorCode.INVALID_RECORD,
+                    "the topic demands schema ids, and the batch's records cannot be read: " + e.getMessage());
+        }
+    }
+}

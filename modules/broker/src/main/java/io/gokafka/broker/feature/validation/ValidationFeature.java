@@ -1,0 +1,20 @@
+package io.gokafka.broker.feature.validation;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.feature.contract.SchemaDirectory;
+import io.gokafka.broker.partition.SchemaCheck;
+
+/** Provides the kernel's {@link SchemaCheck}, on a broker that has a schema registry. */
+public final class ValidationFeature implements BrokerFeature {
+    @Override
+    public Instance create(Settings settings, TopicDirectory topics) {
+        return context -> context.find(SchemaDirectory.class).ifPresent(registry -> {
+            RecordNames names =
+                    new RecordNames(context.find(SchemaFormats.class).orElseThrow());
+            context.provide(SchemaCheck.class, new SchemaIdCheck(registry, names));
+        });
+    }
+}
