@@ -24,6 +24,10 @@ final class Cases {
         cases.add(new ConsumeCase(1_000));
         cases.addAll(List.of(LatencyCase.values()));
         cases.add(new CommitLatencyCase());
+        for (int partitions : new int[] {12, 100, 1_000}) {
+            cases.add(new SteadyCase(300, partitions));
+        }
+        cases.add(new SteadyCase(2_000, 1_000));
         cases.add(LifeCase.MEMORY_LOADED);
         cases.add(LifeCase.START);
         cases.add(LifeCase.FAILOVER);

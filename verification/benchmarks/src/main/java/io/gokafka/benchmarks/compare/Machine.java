@@ -15,11 +15,14 @@ final class Machine {
     static String description(Path data) {
         return String.format(
                 Locale.ROOT,
-                "%d cores (%s), %s of memory, data on %s, %s %s, Java %s",
+                "%d cores (%s), %s of memory, data on %s%s, %s %s, Java %s",
                 Runtime.getRuntime().availableProcessors(),
                 found("/proc/cpuinfo", "model name").orElse(System.getProperty("os.arch")),
                 found("/proc/meminfo", "MemTotal").map(Machine::gibibytes).orElse("unknown size"),
                 fileSystem(data),
+                Optional.ofNullable(System.getenv("SYNC_DELAY_MS"))
+                        .map(millis -> " with syncs " + millis + " ms slower")
+                        .orElse(""),
                 System.getProperty("os.name"),
                 System.getProperty("os.version").replaceAll("-.*", ""),
                 System.getProperty("java.version"));

@@ -30,6 +30,7 @@ final class Report {
                 "consume, CPU seconds of the brokers a million records: ",
                 "Consume: CPU seconds of all brokers for a million records");
         PARTS.put("latency: ", "Latency of a record");
+        PARTS.put("steady: ", "Keyed records at a steady rate, with a waiting consumer");
         PARTS.put("life: ", "Memory, start, failure, idle partitions");
     }
 

@@ -1,0 +1,57 @@
+package io.gokafka.benchmarks.compare;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+
+/**
+ * Keyed records at a fixed rate, and one consumer of all partitions. The clients have their default settings.
+ *
+ * @param rate records a second
+ */
+record SteadyCase(int rate, int partitions) implements Case {
+    /** The JVMs compile a method after some thousand calls, which takes minutes at a low rate. */
+    private static final int WARM_UP_RATE = 2_000;
+
+    private static final int WARM_UP_SECONDS = 20;
+    private static final int SETTLE_SECONDS = 5;
+    private static final int SECONDS = 30;
+
+    @Override
+    public String title() {
+        return "steady: " + rate + " records a second, " + partitions + " partitions";
+    }
+
+    @Override
+    public boolean dependsOnSync() {
+        return true;
+    }
+
+    @Override
+    public void measure(Round round) throws IOException, InterruptedException, ExecutionException {
+        String topic = round.createTopic(partitions);
+        Path folder = round.peer().nodes().getFirst().directory();
+        int records = round.scaled(rate * SECONDS);
+        try (SteadyLoad load = new SteadyLoad(round.peer().client(), topic, partitions)) {
+            var _ = load.run(WARM_UP_RATE, round.scaled(WARM_UP_RATE * WARM_UP_SECONDS));
+            var _ = load.run(rate, rate * SETTLE_SECONDS);
+
+            Optional<DiskCounters> diskBefore = DiskCounters.of(folder);
+            Duration cpuBefore = round.cpu();
+            double[] millis = load.run(rate, records);
+            Duration cpu = round.cpu().minus(cpuBefore);
+            Optional<DiskCounters> disk = DiskCounters.of(folder).flatMap(after -> diskBefore.map(after::minus));
+
+            round.add(title() + ": p50, ms", millis[millis.length / 2]);
+            round.add(title() + ": p99, ms", millis[millis.length * 99 / 100]);
+            round.add(title() + ": brokers' CPU time for a record, ms", cpu.toNanos() / 1e6 / records);
+            disk.ifPresent(written -> {
+                round.add(title() + ": disk writes for a record", written.writes() / (double) records);
+                round.add(title() + ": kB on disk for a record", written.bytes() / 1e3 / records);
+            });
+        }
+        round.delete(topic);
+    }
+}

@@ -1,0 +1,115 @@
+package io.gokafka.benchmarks.compare;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A producer with a fixed rate, and a consumer that times the records. A record's latency counts from the moment at which the record was due.
+ * So a producer that is held up hides no delay.
+ *
+ * <p>Threading: for one thread.
+ */
+final class SteadyLoad implements AutoCloseable {
+    private static final int RECORD_BYTES = 1_000;
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration STALL = Duration.ofMinutes(1);
+
+    private final String topic;
+    private final KafkaProducer<byte[], byte[]> producer;
+    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final Random random = new Random(1);
+    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+
+    /** @param topic an empty topic */
+    SteadyLoad(Map<String, Object> client, String topic, int partitions) {
+        this.topic = topic;
+        this.producer = new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer());
+        this.consumer = new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        List<TopicPartition> all = IntStream.range(0, partitions)
+                .mapToObj(partition -> new TopicPartition(topic, partition))
+                .toList();
+        consumer.assign(all);
+        // Waits until each leader serves. A new partition of Kafka can refuse a first batch, which is then lost.
+        consumer.endOffsets(all).forEach(consumer::seek);
+    }
+
+    /**
+     * Sends and reads the records.
+     *
+     * @param rate records a second
+     * @return the records' latencies in milliseconds, sorted
+     */
+    double[] run(int rate, int records) throws IOException, InterruptedException {
+        Thread sender = Thread.ofPlatform().name("steady-producer").start(() -> send(rate, records));
+        try {
+            return read(records);
+        } finally {
+            sender.interrupt();
+            sender.join();
+        }
+    }
+
+    private void send(int rate, int records) {
+        long start = System.nanoTime();
+        try {
+            for (int i = 0; i < records; i++) {
+                long due = start + i * 1_000_000_000L / rate;
+                while (due - System.nanoTime() > 0) {
+                    LockSupport.parkNanos(due - System.nanoTime());
+                }
+                var _ = producer.send(record(due), (_, error) -> failure.compareAndSet(null, error));
+            }
+        } catch (KafkaException e) {
+            failure.compareAndSet(null, e);
+        }
+    }
+
+    private ProducerRecord<byte[], byte[]> record(long due) {
+        byte[] value = new byte[RECORD_BYTES];
+        random.nextBytes(value);
+        ByteBuffer.wrap(value).putLong(due);
+        return new ProducerRecord<>(topic, ("key-" + random.nextInt()).getBytes(StandardCharsets.UTF_8), value);
+    }
+
+    private double[] read(int records) throws IOException {
+        double[] millis = new double[records];
+        long readAt = System.nanoTime();
+        for (int read = 0; read < records; ) {
+            for (var record : consumer.poll(POLL)) {
+                readAt = System.nanoTime();
+                millis[read++] = (readAt - ByteBuffer.wrap(record.value()).getLong()) / 1e6;
+            }
+            if (failure.get() != null) {
+                throw new IOException("a record could not be sent: " + failure.get(), failure.get());
+            }
+            if (System.nanoTime() - readAt > STALL.toNanos()) {
+                throw new IOException("no record has arrived for " + STALL.toSeconds() + " s");
+            }
+        }
+        Arrays.sort(millis);
+        return millis;
+    }
+
+    @Override
+    public void close() {
+        producer.close(Duration.ZERO);
+        consumer.close();
+    }
+}
