@@ -170,6 +170,16 @@ public enum ErrorCode {
     SCHEMA_CHANGE_NOT_PERMITTED(false),
     /** The user lacks a right on the subject. That does not say whether the subject exists. */
     SUBJECT_DENIED(false),
+    /** The member does not hold the record: the lock has expired, or the record is acknowledged already. */
+    INVALID_RECORD_STATE(false),
+    /** The broker has no share session of this member; nothing was done. The member opens a new session. */
+    SHARE_SESSION_NOT_FOUND(false),
+    /** The share session expects another epoch; nothing was done. The member opens a new session. */
+    INVALID_SHARE_SESSION_EPOCH(false),
+    /** The broker has as many share sessions as are allowed; nothing was done. */
+    SHARE_SESSION_LIMIT_REACHED(true),
+    /** The share group's offsets were reset or deleted since the records were acquired. */
+    FENCED_STATE_EPOCH(false),
     /** There is no such link. */
     UNKNOWN_LINK(false),
     /** A link of this name exists. */

@@ -7,6 +7,7 @@ import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
 import io.gokafka.broker.feature.schema.SchemaFeature;
+import io.gokafka.broker.feature.share.ShareFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
 import io.gokafka.broker.feature.validation.ValidationFeature;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class BuiltInFeatures {
                 new ValidationFeature(),
                 new TransactionFeature(CoordinatorClock.system()),
                 new GroupFeature(CoordinatorClock.system()),
+                new ShareFeature(CoordinatorClock.system()),
                 new BalanceFeature(),
                 new LinksFeature(),
                 new ManagementFeature());

@@ -30,11 +30,12 @@ public final class HighWatermark {
     }
 
     /** Registers a short call at every commit and at what else may matter, until {@link #forget}. */
-    void call(Runnable call) {
+    public void call(Runnable call) {
         calls.add(call);
     }
 
-    void forget(Runnable call) {
+    /** Ends the calls. */
+    public void forget(Runnable call) {
         calls.remove(call);
     }
 

@@ -8,11 +8,12 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>Threading: one thread waits, the one that made it; any thread wakes it.
  */
-final class WakeUp {
+public final class WakeUp {
     private final Thread waiter = Thread.currentThread();
     private volatile boolean woken;
 
-    void wake() {
+    /** Ends the wait, or the next one. */
+    public void wake() {
         if (!woken) {
             woken = true;
             LockSupport.unpark(waiter);
@@ -20,12 +21,12 @@ final class WakeUp {
     }
 
     /** Forgets earlier wake-ups; look at the state after this, then wait. */
-    void reset() {
+    public void reset() {
         woken = false;
     }
 
     /** Waits until woken or until {@link System#nanoTime} reaches a deadline; false when it was the deadline. */
-    boolean await(long deadlineNanos) throws InterruptedException {
+    public boolean await(long deadlineNanos) throws InterruptedException {
         if (woken) {
             return true;
         }

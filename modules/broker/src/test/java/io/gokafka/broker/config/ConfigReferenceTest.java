@@ -11,6 +11,7 @@ import io.gokafka.broker.feature.balance.BalanceSettings;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.links.LinksFeature;
+import io.gokafka.broker.feature.share.ShareFeature;
 import io.gokafka.broker.feature.transaction.TransactionSettings;
 import io.gokafka.broker.plugin.Plugins;
 import java.io.IOException;
@@ -148,6 +149,7 @@ class ConfigReferenceTest {
         List<Section> sections = new ArrayList<>(ConfigReference.brokerSections());
         sections.add(new Section("Consumer groups", GroupSettings.KEYS));
         sections.add(new Section("Share groups", ShareSettings.KEYS));
+        sections.add(new Section("The state of share groups", ShareFeature.KEYS));
         sections.add(new Section("Transactions", TransactionSettings.KEYS));
         sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
         sections.add(new Section("Links", LinksFeature.KEYS));

@@ -11,6 +11,7 @@ import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterReplicationFactor;
 import io.gokafka.api.request.AlterSchemaConfig;
 import io.gokafka.api.request.AlterSchemaMode;
+import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterUser;
@@ -18,7 +19,9 @@ import io.gokafka.api.request.AskForSourceSettings;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.CheckSchema;
+import io.gokafka.api.request.CheckShareGroup;
 import io.gokafka.api.request.ClassicHeartbeat;
+import io.gokafka.api.request.CloseShareSession;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ContactBroker;
 import io.gokafka.api.request.CopyOffsets;
@@ -30,6 +33,7 @@ import io.gokafka.api.request.DeleteLink;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DeleteSchemaVersion;
+import io.gokafka.api.request.DeleteShareOffsets;
 import io.gokafka.api.request.DeleteSubject;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeAcls;
@@ -42,11 +46,13 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
+import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeSchemaSettings;
 import io.gokafka.api.request.DescribeSchemaVersion;
+import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.DescribeTransaction;
@@ -73,10 +79,13 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.ListSchemaVersions;
 import io.gokafka.api.request.ListSchemas;
+import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.ListTransactions;
+import io.gokafka.api.request.MeasureQueues;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
+import io.gokafka.api.request.OpenShareState;
 import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.Produce;
@@ -86,12 +95,16 @@ import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
+import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.ShareAcknowledge;
+import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.ShareSourceSettings;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.api.request.VerifyCopy;
 import io.gokafka.api.request.WriteMarkers;
+import io.gokafka.api.request.WriteShareStates;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
@@ -195,6 +208,10 @@ public final class Changes {
                                 + marker.producer().epoch() + ", in " + partition(marker.partition()));
             case DeleteGroup _ -> Stream.of("");
             case DeleteOffsets r -> r.partitions().stream().map(Changes::partition);
+            case AlterShareOffsets r ->
+                new TreeMap<>(r.offsets())
+                        .entrySet().stream().map(each -> partition(each.getKey()) + "=" + each.getValue());
+            case DeleteShareOffsets r -> r.topics().stream().map(topic -> "topic '" + cut(topic, 255) + "'");
             case LeaveGroup r -> r.members().stream().map(Changes::member);
             // A member commits what it has read. An operator's reset has no member and no transaction.
             case CommitOffsets r -> r.member().isPresent() || r.transaction().isPresent() ? Stream.empty() : offsets(r);
@@ -203,6 +220,12 @@ public final class Changes {
             case Produce _,
                     InitProducer _,
                     CopyOffsets _,
+                    ShareFetch _,
+                    ShareAcknowledge _,
+                    CloseShareSession _,
+                    OpenShareState _,
+                    WriteShareStates _,
+                    ResetShareStates _,
                     JoinTransaction _,
                     EndTransaction _,
                     JoinGroup _,
@@ -236,6 +259,11 @@ public final class Changes {
                     DescribeLinks _,
                     DescribeLogs _,
                     VerifyCopy _,
+                    DescribeShareOffsets _,
+                    DescribeQueues _,
+                    ListShareStates _,
+                    CheckShareGroup _,
+                    MeasureQueues _,
                     DescribeProducers _,
                     DescribeQuotas _,
                     DescribeReplicas _,

@@ -12,6 +12,7 @@ import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CreateLink;
 import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
@@ -75,7 +76,7 @@ class GuardedRequestsTest {
                     switch (request) {
                         case Metadata r -> r.topics().isEmpty() && r.topicIds().isEmpty();
                         case Fetch r -> r.partitions().isEmpty();
-                        case ListGroups _, ListTransactions _, ListSubjects _, ListSchemas _ -> true;
+                        case ListGroups _, ListTransactions _, ListSubjects _, ListSchemas _, DescribeQueues _ -> true;
                         case DescribeSchema _ -> true; // the rule needs the subjects of the id
                         default -> false;
                     },

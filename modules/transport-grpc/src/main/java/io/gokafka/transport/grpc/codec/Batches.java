@@ -9,6 +9,7 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.LogSlice;
 import io.gokafka.transport.grpc.proto.NewRecord;
 import io.gokafka.transport.grpc.proto.NewRecords;
 import io.gokafka.transport.grpc.proto.Producer;
@@ -22,6 +23,14 @@ public final class Batches {
 
     static ByteString write(RecordBatch batch) {
         return UnsafeByteOperations.unsafeWrap(batch.buffer());
+    }
+
+    static ByteString write(LogSlice batches) {
+        return UnsafeByteOperations.unsafeWrap(batches.toBuffer());
+    }
+
+    static LogSlice readSlice(ByteString bytes) {
+        return LogSlice.of(bytes.asReadOnlyByteBuffer());
     }
 
     /** The one batch of a field, in memory that the broker may write to. */

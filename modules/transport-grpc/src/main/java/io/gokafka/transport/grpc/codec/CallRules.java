@@ -11,6 +11,8 @@ import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.CheckSchema;
+import io.gokafka.api.request.CheckShareGroup;
+import io.gokafka.api.request.CloseShareSession;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ContactBroker;
 import io.gokafka.api.request.CopyOffsets;
@@ -27,8 +29,10 @@ import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.MeasureQueues;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
+import io.gokafka.api.request.OpenShareState;
 import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.PromoteTopics;
@@ -37,9 +41,11 @@ import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.VerifyCopy;
 import io.gokafka.api.request.WriteMarkers;
+import io.gokafka.api.request.WriteShareStates;
 import java.time.Duration;
 import java.util.Set;
 
@@ -58,6 +64,11 @@ final class CallRules {
             AlterQuotas.class,
             AlterReplicationFactor.class,
             AlterThrottle.class,
+            CheckShareGroup.class,
+            CloseShareSession.class,
+            MeasureQueues.class,
+            OpenShareState.class,
+            WriteShareStates.class,
             CheckAccess.class,
             CommitOffsets.class,
             ContactBroker.class,
@@ -97,6 +108,9 @@ final class CallRules {
     static Duration patience(Request<?> request, Duration usual) {
         if (request instanceof DeleteRecords delete) {
             return delete.timeout().plus(Timeouts.GRACE);
+        }
+        if (request instanceof ShareFetch fetch) {
+            return usual.plus(fetch.maxWait());
         }
         if (request instanceof DescribeReplicas describe) {
             return usual.plus(describe.maxWait());

@@ -80,6 +80,10 @@ public final class ErrorCodes {
                     SECURITY_DISABLED,
                     GROUP_SUBSCRIBED_TO_TOPIC,
                     INVALID_TRANSACTION_STATE -> Status.Code.FAILED_PRECONDITION;
+            case INVALID_RECORD_STATE -> Status.Code.FAILED_PRECONDITION;
+            case SHARE_SESSION_NOT_FOUND -> Status.Code.NOT_FOUND;
+            case INVALID_SHARE_SESSION_EPOCH, FENCED_STATE_EPOCH -> Status.Code.ABORTED;
+            case SHARE_SESSION_LIMIT_REACHED -> Status.Code.RESOURCE_EXHAUSTED;
             case OFFSET_OUT_OF_RANGE -> Status.Code.OUT_OF_RANGE;
             case OUT_OF_ORDER_SEQUENCE,
                     PRODUCER_FENCED,

@@ -1,5 +1,6 @@
 package io.gokafka.transport.grpc.codec;
 
+import com.google.protobuf.ByteString;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
@@ -32,6 +33,7 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.RemoveBroker;
+import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.request.TransactionState;
 import io.gokafka.api.request.WriteMarkers;
@@ -40,6 +42,7 @@ import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.api.storage.LogSlice;
 import io.gokafka.transport.grpc.codec.derive.Derivation;
 import io.gokafka.transport.grpc.codec.derive.Rules;
 import io.gokafka.transport.grpc.codec.derive.Substitute;
@@ -80,6 +83,7 @@ final class MappingRules {
         log(rules);
         cluster(rules);
         groups(rules);
+        queues(rules);
         transactions(rules);
         security(rules);
         monitoring(rules);
@@ -130,6 +134,11 @@ final class MappingRules {
         rules.inline(GroupHeartbeat.class, "extras");
         rules.inline(DescribeGroup.Member.class, "more");
         rules.rename(LeaveGroup.Result.class, "failures", "results");
+    }
+
+    private static void queues(Rules rules) {
+        rules.send(LogSlice.class, ByteString.class, Batches::write, Batches::readSlice);
+        rules.whenUnknown(ShareFetch.AcquireMode.class, _ -> ShareFetch.AcquireMode.RECORD_LIMIT);
     }
 
     private static void transactions(Rules rules) {

@@ -16,6 +16,7 @@ import io.gokafka.transport.grpc.proto.ListOffsetsRequest;
 import io.gokafka.transport.grpc.proto.ListOffsetsResponse;
 import io.gokafka.transport.grpc.proto.LogGrpc;
 import io.gokafka.transport.grpc.proto.MonitoringGrpc;
+import io.gokafka.transport.grpc.proto.QueuesGrpc;
 import io.gokafka.transport.grpc.proto.SchemasGrpc;
 import io.gokafka.transport.grpc.proto.SecurityGrpc;
 import io.gokafka.transport.grpc.proto.TopicsGrpc;
@@ -52,6 +53,7 @@ public final class Mappings {
             LogGrpc.getServiceDescriptor(),
             MonitoringGrpc.getServiceDescriptor(),
             SchemasGrpc.getServiceDescriptor(),
+            QueuesGrpc.getServiceDescriptor(),
             SecurityGrpc.getServiceDescriptor(),
             TopicsGrpc.getServiceDescriptor(),
             TransactionsGrpc.getServiceDescriptor());

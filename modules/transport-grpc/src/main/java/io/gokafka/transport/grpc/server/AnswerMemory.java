@@ -2,6 +2,7 @@ package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.ShareFetch;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /**
@@ -22,6 +23,12 @@ final class AnswerMemory implements AutoCloseable {
 
     /** Takes the memory of an answer; closes the answer if there is none. */
     static AnswerMemory of(Response answer, MemoryBudget budget) throws InterruptedException {
+        if (answer instanceof ShareFetch.Result shared) {
+            long bytes = shared.partitions().stream()
+                    .mapToLong(p -> p.records().size())
+                    .sum();
+            return new AnswerMemory(() -> {}, budget.take(bytes), bytes);
+        }
         if (!(answer instanceof Fetch.Result fetched)) {
             return new AnswerMemory(() -> {}, budget.take(0), 0);
         }

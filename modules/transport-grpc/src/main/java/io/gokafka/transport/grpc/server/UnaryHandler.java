@@ -6,6 +6,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.security.CpuThreads;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.gokafka.transport.grpc.codec.Mapping;
@@ -79,7 +80,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
         Context.CancellationListener gone = _ -> giveUp.run();
         Context context = Context.current();
         context.addListener(gone, Runnable::run);
-        if (request instanceof Fetch) {
+        if (request instanceof Fetch || request instanceof ShareFetch) {
             drain.onBegin(giveUp); // it may wait for long; all others end by themselves
         }
         try {
@@ -93,6 +94,9 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
     /** A slow client gets small answers: they take memory until it has taken them. */
     @SuppressWarnings("unchecked") // a fetch is replaced by a fetch
     private Request<R> limited(T request) {
+        if (request instanceof ShareFetch fetch) {
+            return (Request<R>) fetch.atMost(AnswerPace.current().limit(limits.answers()));
+        }
         return request instanceof Fetch fetch
                 ? (Request<R>) fetch.atMost(AnswerPace.current().limit(limits.answers()))
                 : request;

@@ -169,6 +169,9 @@ public final class Derivation {
         if (SCALARS.get(raw) == field.descriptor().getJavaType()) {
             return Conversion.NONE;
         }
+        if (raw == ByteString.class && field.holds(JavaType.BYTE_STRING)) {
+            return Conversion.NONE;
+        }
         if (raw == byte[].class && field.holds(JavaType.BYTE_STRING)) {
             return new Conversion(
                     bytes -> UnsafeByteOperations.unsafeWrap((byte[]) bytes),

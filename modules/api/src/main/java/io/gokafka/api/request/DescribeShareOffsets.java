@@ -1,0 +1,37 @@
+package io.gokafka.api.request;
+
+import io.gokafka.api.TopicPartition;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells how far a share group is. A group that does not exist has no offsets.
+ *
+ * @param group the share group
+ * @param partitions which partitions; all that the group has used when empty
+ */
+public record DescribeShareOffsets(String group, Optional<List<TopicPartition>> partitions)
+        implements Request<DescribeShareOffsets.Result> {
+    public DescribeShareOffsets {
+        partitions = partitions.map(List::copyOf);
+    }
+
+    @Override
+    public Destination.GroupCoordinator destination() {
+        return new Destination.GroupCoordinator(group);
+    }
+
+    /**
+     * The figures.
+     *
+     * @param partitions by topic and partition. A named partition that the group has not used, or that does not exist, has start offset -1
+     * @param failures named partitions that the client may not describe
+     */
+    public record Result(List<QueueFigures> partitions, Map<TopicPartition, Failure> failures) implements Response {
+        public Result {
+            partitions = List.copyOf(partitions);
+            failures = Copies.of(failures);
+        }
+    }
+}

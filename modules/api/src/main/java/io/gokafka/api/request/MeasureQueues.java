@@ -1,0 +1,46 @@
+package io.gokafka.api.request;
+
+import java.util.List;
+
+/**
+ * Asks the leader of partitions for the figures of share groups that the stored state lacks. Only brokers may ask.
+ *
+ * @param queues partitions that the broker leads
+ */
+public record MeasureQueues(List<Queue> queues) implements Request<MeasureQueues.Result> {
+    public MeasureQueues {
+        queues = List.copyOf(queues);
+    }
+
+    @Override
+    public Destination.ChosenBroker destination() {
+        return new Destination.ChosenBroker();
+    }
+
+    /**
+     * A share group in one partition, with the epoch and the start offset of its stored state.
+     *
+     * @param hasDeadLetters makes the leader load the state and write the dead letters, even when the group has no members
+     */
+    public record Queue(ShareState.Key key, long epoch, long startOffset, boolean hasDeadLetters) {}
+
+    /**
+     * The figures of one queue. All are -1 when the broker does not lead the partition.
+     *
+     * @param readableEnd the offset up to which the group may read
+     * @param inFlight see {@link QueueFigures#inFlight}
+     * @param oldestTimestamp see {@link QueueFigures#oldestTimestamp}
+     */
+    public record Measure(long logStartOffset, long readableEnd, long inFlight, long oldestTimestamp) {}
+
+    /**
+     * The figures.
+     *
+     * @param measures in the order of the request
+     */
+    public record Result(List<Measure> measures) implements Response {
+        public Result {
+            measures = List.copyOf(measures);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.gokafka.api.request;
+
+/**
+ * How far a share group is in one partition. A figure is -1 when it is not known, as while the partition has no leader.
+ *
+ * @param group the share group
+ * @param topic the topic
+ * @param partition the partition
+ * @param startOffset all records before this offset are finished; -1 when the group has not used the partition
+ * @param term the term of the leader that has stored the state last
+ * @param lag the offsets that are not finished, those in flight included
+ * @param inFlight the offsets that members hold
+ * @param retried how often a record was put back for another delivery, since the group's first use of the partition
+ * @param dead how many records were rejected or have used up their deliveries, since the group's first use of the partition
+ * @param deadPending the dead records that wait to be written to the dead-letter topic
+ * @param oldestTimestamp of the first record that is not finished, in milliseconds since 1970; -1 also when all are finished
+ */
+public record QueueFigures(
+        String group,
+        String topic,
+        int partition,
+        long startOffset,
+        long term,
+        long lag,
+        long inFlight,
+        long retried,
+        long dead,
+        long deadPending,
+        long oldestTimestamp) {
+    /** The offsets that wait for a delivery, or -1. */
+    public long waiting() {
+        return lag < 0 ? -1 : Math.max(0, lag - Math.max(0, inFlight) - Math.max(0, deadPending));
+    }
+}

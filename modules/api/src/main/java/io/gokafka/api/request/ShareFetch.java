@@ -1,0 +1,110 @@
+package io.gokafka.api.request;
+
+import io.gokafka.api.storage.LogSlice;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Acknowledges records of a share group, then acquires records of the session's partitions (KIP-932). Waits a while when there are none.
+ *
+ * <p>A member has one session with each broker that leads some of its partitions. The request fails as a whole with {@code
+ * SHARE_SESSION_NOT_FOUND} or {@code INVALID_SHARE_SESSION_EPOCH}, after which the member opens a new session; or with {@code
+ * SHARE_SESSION_LIMIT_REACHED}. A request that has an answer has used up its epoch, whatever became of its partitions.
+ *
+ * @param group the share group
+ * @param member the member's id, 1 to 255 characters
+ * @param sessionEpoch {@link #OPEN} opens a session and must have no acknowledgements; the following requests count from 1, and after {@link
+ *     Integer#MAX_VALUE} from 1 again; {@link #CLOSE} closes the session, fetches nothing, and releases the records that the member still holds
+ * @param partitions are added to the session, if it lacks them
+ * @param forgotten are removed from the session
+ * @param maxWait how long to wait for records, 0 or more
+ * @param maxBytes no more bytes than this, except that one batch is returned whatever its size
+ * @param maxRecords how many records to acquire; 0 only acknowledges, and does not wait
+ * @param mode whether {@code maxRecords} is exact
+ */
+public record ShareFetch(
+        String group,
+        String member,
+        int sessionEpoch,
+        List<PartitionAcknowledgements> partitions,
+        List<SharedPartition> forgotten,
+        Duration maxWait,
+        int maxBytes,
+        int maxRecords,
+        AcquireMode mode)
+        implements Request<ShareFetch.Result> {
+    /** The epoch that opens a session. */
+    public static final int OPEN = 0;
+
+    /** The epoch that closes a session. */
+    public static final int CLOSE = -1;
+
+    public ShareFetch {
+        partitions = List.copyOf(partitions);
+        forgotten = List.copyOf(forgotten);
+    }
+
+    /** The same fetch for no more than so many bytes. */
+    public ShareFetch atMost(int bytes) {
+        return maxBytes <= bytes
+                ? this
+                : new ShareFetch(group, member, sessionEpoch, partitions, forgotten, maxWait, bytes, maxRecords, mode);
+    }
+
+    /** The broker that leads the session's partitions. */
+    @Override
+    public Destination.ChosenBroker destination() {
+        return new Destination.ChosenBroker();
+    }
+
+    /** How {@code maxRecords} is meant. The ordinals are Kafka's numbers. */
+    public enum AcquireMode {
+        /** The last batch is acquired to its end, so there may be more records. */
+        BATCH_OPTIMIZED,
+        /** There are never more records. */
+        RECORD_LIMIT
+    }
+
+    /**
+     * The answer, given once the acknowledgements are on a majority's disks.
+     *
+     * @param lockDuration how long the member holds the acquired records
+     * @param partitions those that the request named, and those of the session that have records or a failure
+     */
+    public record Result(Duration lockDuration, List<PartitionResult> partitions) implements Response {
+        public Result {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
+    /**
+     * What there is of one partition.
+     *
+     * @param partition the partition
+     * @param failure why nothing was fetched, if so
+     * @param acknowledgeFailure why the acknowledgements failed, if so; see {@link ShareAcknowledge.PartitionResult}
+     * @param records whole batches, in memory. They may have records that were not acquired: the member skips those
+     * @param acquired the offsets that the member holds now, in ascending order. The member acknowledges an offset without a record as {@link
+     *     AcknowledgeType#GAP}
+     */
+    public record PartitionResult(
+            SharedPartition partition,
+            Optional<Failure> failure,
+            Optional<Failure> acknowledgeFailure,
+            LogSlice records,
+            List<Acquired> acquired) {
+        public PartitionResult {
+            acquired = List.copyOf(acquired);
+        }
+    }
+
+    /**
+     * Consecutive offsets that a member holds.
+     *
+     * @param firstOffset the first offset
+     * @param lastOffset the last offset, inclusive
+     * @param deliveryCount 1 at the first delivery
+     */
+    public record Acquired(long firstOffset, long lastOffset, int deliveryCount) {}
+}

@@ -1,0 +1,15 @@
+package io.gokafka.broker.feature.contract;
+
+import io.gokafka.api.request.QueueFigures;
+import java.util.List;
+
+/**
+ * The figures of share groups, for metrics and the console. The share feature provides this.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+@FunctionalInterface
+public interface QueueUsage {
+    /** The partitions of the share groups whose state this broker coordinates. Asks the partitions' leaders, and waits for up to two seconds. */
+    List<QueueFigures> queues() throws InterruptedException;
+}

@@ -1,0 +1,314 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.ShareFetch.Acquired;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.SharedPartition;
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.broker.feature.share.ShareSessionHandler.Acknowledged;
+import io.gokafka.broker.partition.WakeUp;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One {@link ShareFetch} after its acknowledgements were applied: acquires records, waits for some, and answers once the acknowledgements are stored.
+ * For the one thread that runs it.
+ */
+final class FetchAttempt {
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
+    /** A fetch waits so long for a queue that it has attached to, whatever its own limit. After it, the group's start offset is set. */
+    private static final Duration LOAD_WAIT = Duration.ofSeconds(3);
+
+    private static final Duration PROOF_WAIT = Duration.ofSeconds(1);
+
+    /** A partition of the session in this fetch. */
+    private static final class Part {
+        private final ShareSession.Entry entry;
+        private @Nullable ShareQueue queue;
+        private @Nullable Delivery delivery;
+        private @Nullable Failure failure;
+        private @Nullable CompletableFuture<?> barrier;
+        private boolean isWatched;
+
+        /** The end of the log when this fetch first looked. */
+        private long logEnd;
+
+        Part(ShareSession.Entry entry) {
+            this.entry = entry;
+        }
+    }
+
+    private final ShareServices services;
+    private final ShareQueues queues;
+    private final ShareFetch request;
+    private final ShareSession session;
+    private final MemberTopics topics;
+    private final Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged;
+    private final List<Part> parts = new ArrayList<>();
+    private final WakeUp wakeUp = new WakeUp();
+    private final long start = System.nanoTime();
+    private boolean hasAttached;
+
+    FetchAttempt(
+            ShareServices services,
+            ShareQueues queues,
+            ShareFetch request,
+            ShareSessions.Step step,
+            MemberTopics topics,
+            Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged) {
+        this.services = services;
+        this.queues = queues;
+        this.request = request;
+        this.session = step.session();
+        this.topics = topics;
+        this.acknowledged = acknowledged;
+        if (request.maxRecords() > 0 && !step.entries().isEmpty()) {
+            step.entries().forEach(entry -> parts.add(new Part(entry)));
+            Collections.rotate(parts, -(request.sessionEpoch() % parts.size())); // each partition is the first in turn
+        }
+    }
+
+    /** Records that the member will not get are given back: when the fetch is cancelled or fails, or the session was closed. */
+    ShareFetch.Result run() throws InterruptedException {
+        boolean isDelivered = false;
+        try {
+            acquire();
+            parts.forEach(this::startProof);
+            for (CompletableFuture<Acknowledged> each : acknowledged.values()) {
+                var _ = each.get();
+            }
+            for (Part part : parts) {
+                awaitProof(part);
+            }
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            isDelivered = !session.isClosed();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("acknowledgements end with a result", e);
+        } finally {
+            if (!isDelivered) {
+                parts.forEach(FetchAttempt::giveBack);
+            }
+        }
+        return answer();
+    }
+
+    private void acquire() throws InterruptedException {
+        if (parts.isEmpty() || scan()) {
+            return;
+        }
+        session.waitOn(wakeUp);
+        try {
+            do {
+                wakeUp.reset();
+                parts.forEach(this::watch);
+            } while (session.isLatest(request.sessionEpoch()) && !scan() && sleep());
+        } finally {
+            parts.forEach(this::unwatch);
+        }
+    }
+
+    /** Looks at each partition once; true when there is something to answer. */
+    private boolean scan() throws InterruptedException {
+        long records = request.maxRecords();
+        int bytes = request.maxBytes();
+        boolean hasRecords = false;
+        boolean hasFailed = false;
+        for (Part part : parts) {
+            try {
+                Optional<ShareQueue> queue = queueOf(part);
+                if (queue.isPresent() && records > 0 && (bytes > 0 || !hasRecords)) {
+                    boolean isExact = request.mode() == ShareFetch.AcquireMode.RECORD_LIMIT;
+                    Delivery delivery = new Delivery(new Claim(request.member(), (int) records, isExact));
+                    part.delivery = delivery;
+                    queue.get().acquire(delivery, bytes, !hasRecords);
+                    records -= delivery.claim().count();
+                    bytes -= delivery.bytes();
+                    hasRecords |= !delivery.isEmpty();
+                }
+            } catch (RuntimeException e) {
+                fail(part, e);
+                hasFailed = true;
+            }
+        }
+        return hasRecords || hasFailed;
+    }
+
+    /** Empty while the queue is being loaded. */
+    private Optional<ShareQueue> queueOf(Part part) {
+        if (part.queue != null && part.queue.isOpen()) {
+            return Optional.of(part.queue);
+        }
+        unwatch(part);
+        part.queue = null;
+        Key key = topics.keyOf(part.entry.name());
+        CompletableFuture<ShareQueue> attached =
+                part.entry.queue().filter(known -> isUsable(known, key)).orElseGet(() -> attach(part, key));
+        if (!attached.isDone()) {
+            return Optional.empty();
+        }
+        if (attached.isCompletedExceptionally()) {
+            part.entry.detach(); // the member hears of the failure once, and the next fetch tries again
+        }
+        ShareQueue queue = attached.join();
+        part.queue = queue;
+        part.logEnd = queue.hosted().replica().log().bounds().endOffset();
+        return Optional.of(queue);
+    }
+
+    private static boolean isUsable(CompletableFuture<ShareQueue> attached, Key key) {
+        return ShareQueues.loaded(attached)
+                .map(queue -> queue.isOpen() && queue.key().equals(key))
+                .orElse(true);
+    }
+
+    private CompletableFuture<ShareQueue> attach(Part part, Key key) {
+        CompletableFuture<ShareQueue> attached = queues.attach(key);
+        part.entry.attach(attached);
+        hasAttached = true;
+        ShareSession waiting = session;
+        var _ = attached.whenComplete((_, _) -> waiting.wake());
+        return attached;
+    }
+
+    private void watch(Part part) {
+        if (part.queue != null && !part.isWatched) {
+            part.queue.watch(wakeUp);
+            part.isWatched = true;
+        }
+    }
+
+    private void unwatch(Part part) {
+        if (part.queue != null && part.isWatched) {
+            part.queue.unwatch(wakeUp);
+        }
+        part.isWatched = false;
+    }
+
+    /** Waits for a reason to scan again; false when the time is up. */
+    private boolean sleep() throws InterruptedException {
+        long limit = (request.maxWait().compareTo(LONGEST_WAIT) < 0 ? request.maxWait() : LONGEST_WAIT).toNanos();
+        long untilWork = Long.MAX_VALUE;
+        for (Part part : parts) {
+            watch(part);
+            if (part.queue != null) {
+                untilWork = Math.min(untilWork, part.queue.nanosUntilWork());
+            } else if (hasAttached) {
+                limit = Math.max(limit, LOAD_WAIT.toNanos());
+            }
+        }
+        long now = System.nanoTime();
+        long left = limit - (now - start);
+        if (left <= 0) {
+            return false;
+        }
+        // The scan has just found nothing. A short pause keeps a long run of offsets without records from taking a
+        // carrier thread.
+        var _ = wakeUp.await(now + Math.clamp(untilWork, Math.min(left, 100_000), left));
+        return true;
+    }
+
+    /**
+     * A leader that was replaced does not know it at once, and would deliver records that the new leader has finished. So records leave only after
+     * a sign of leadership that is younger than the fetch. Two signs cost nothing: a record that was appended and committed during the fetch, and the
+     * fetch's own stored acknowledgements. Otherwise a majority is asked.
+     */
+    private void startProof(Part part) {
+        ShareQueue queue = part.queue;
+        if (queue == null || part.delivery == null || part.delivery.isEmpty()) {
+            return;
+        }
+        CompletableFuture<Acknowledged> own = acknowledged.get(part.entry.name());
+        if (queue.hosted().reader().highWatermark() > part.logEnd) {
+            part.barrier = CompletableFuture.completedFuture(true);
+        } else if (own == null) {
+            part.barrier = barrier(queue);
+        } else {
+            part.barrier = own.thenCompose(
+                    outcome -> outcome.storedBy().filter(queue::equals).isPresent()
+                            ? CompletableFuture.completedFuture(0L)
+                            : barrier(queue));
+        }
+    }
+
+    private static CompletableFuture<Long> barrier(ShareQueue queue) {
+        try {
+            return queue.hosted().replica().readBarrier();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void awaitProof(Part part) throws InterruptedException {
+        if (part.barrier == null || part.queue == null) {
+            return;
+        }
+        boolean isProven;
+        try {
+            var _ = services.calls().await(part.barrier, PROOF_WAIT);
+            isProven = part.queue.isOpen();
+        } catch (RequestException e) {
+            isProven = false;
+        }
+        if (!isProven) {
+            fail(
+                    part,
+                    new RequestException(
+                            ErrorCode.NO_LEADER, "this broker cannot prove that it leads the partition; try again"));
+        }
+    }
+
+    private void fail(Part part, RuntimeException fault) {
+        giveBack(part);
+        part.failure = services.failureOf(fault);
+    }
+
+    private static void giveBack(Part part) {
+        if (part.queue != null && part.delivery != null && !part.delivery.isEmpty()) {
+            part.queue.giveBack(part.delivery.claim());
+        }
+        part.delivery = null;
+    }
+
+    private ShareFetch.Result answer() {
+        Map<SharedPartition, ShareFetch.PartitionResult> results = new LinkedHashMap<>();
+        acknowledged
+                .keySet()
+                .forEach(name -> results.put(name, result(name, Optional.empty(), LogSlice.EMPTY, List.of())));
+        for (Part part : parts) {
+            SharedPartition name = part.entry.name();
+            if (part.failure != null) {
+                results.put(name, result(name, Optional.of(part.failure), LogSlice.EMPTY, List.of()));
+            } else if (part.delivery != null && !part.delivery.isEmpty()) {
+                results.put(
+                        name,
+                        result(
+                                name,
+                                Optional.empty(),
+                                part.delivery.records(),
+                                part.delivery.claim().acquired()));
+            }
+        }
+        return new ShareFetch.Result(session.config().recordLockDuration(), List.copyOf(results.values()));
+    }
+
+    private ShareFetch.PartitionResult result(
+            SharedPartition name, Optional<Failure> failure, LogSlice records, List<Acquired> acquired) {
+        Optional<Failure> ofAcknowledgements = Optional.ofNullable(acknowledged.get(name))
+                .flatMap(each -> each.join().failure());
+        return new ShareFetch.PartitionResult(name, failure, ofAcknowledgements, records, acquired);
+    }
+}

@@ -1,0 +1,195 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.record.RawRecords;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatches;
+import io.gokafka.api.request.Isolation;
+import io.gokafka.api.request.MeasureQueues;
+import io.gokafka.api.request.MeasureQueues.Measure;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.ShareState.Range;
+import io.gokafka.api.request.ShareState.Stage;
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.PartitionReader;
+import io.gokafka.broker.partition.Unfolding;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Makes the figures of queues from their stored states and from what the partitions' leaders measure. So a queue without workers has figures too.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ */
+final class QueueMeter {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Measure UNKNOWN = new Measure(-1, -1, -1, -1);
+    private static final int MOST_QUEUES_A_REQUEST = 2_000;
+
+    /** The oldest record is looked for behind so many markers. */
+    private static final int MOST_READS = 4;
+
+    private final ShareServices services;
+    private final ShareQueues queues;
+
+    QueueMeter(ShareServices services, ShareQueues queues) {
+        this.services = services;
+        this.queues = queues;
+    }
+
+    /** The figures of the states whose topics exist. Waits for up to two seconds for the leaders. */
+    List<QueueFigures> figures(List<ShareState> states) throws InterruptedException {
+        ClusterImage image = services.image();
+        Map<Key, String> topics = new HashMap<>();
+        Map<BrokerId, List<ShareState>> byLeader = new LinkedHashMap<>();
+        for (ShareState state : states) {
+            image.topic(state.key().topicId()).ifPresent(topic -> {
+                topics.put(state.key(), topic.name());
+                services.kernel()
+                        .directory()
+                        .leader(topic.name(), state.key().partition())
+                        .ifPresent(leader -> byLeader.computeIfAbsent(leader, _ -> new ArrayList<>())
+                                .add(state));
+            });
+        }
+        Map<Key, Measure> measures = new ConcurrentHashMap<>();
+        List<Thread> asking = new ArrayList<>();
+        byLeader.forEach((leader, led) -> {
+            for (int from = 0; from < led.size(); from += MOST_QUEUES_A_REQUEST) {
+                List<ShareState> some = led.subList(from, Math.min(led.size(), from + MOST_QUEUES_A_REQUEST));
+                asking.add(Thread.ofVirtual().name("queue-figures").start(() -> ask(leader, some, measures)));
+            }
+        });
+        for (Thread thread : asking) {
+            thread.join();
+        }
+        List<QueueFigures> figures = new ArrayList<>();
+        for (ShareState state : states) {
+            String topic = topics.get(state.key());
+            if (topic != null) {
+                figures.add(figures(state, topic, measures.getOrDefault(state.key(), UNKNOWN)));
+            }
+        }
+        return figures;
+    }
+
+    private void ask(BrokerId leader, List<ShareState> states, Map<Key, Measure> into) {
+        List<MeasureQueues.Queue> wanted = states.stream()
+                .map(state -> new MeasureQueues.Queue(
+                        state.key(), state.epoch(), state.startOffset(), deadPending(state) > 0))
+                .toList();
+        try {
+            List<Measure> measures = services.calls()
+                    .ask(leader, new MeasureQueues(wanted), TIMEOUT)
+                    .measures();
+            for (int i = 0; i < Math.min(measures.size(), states.size()); i++) {
+                into.put(states.get(i).key(), measures.get(i));
+            }
+        } catch (RequestException | InterruptedException _) {
+            // The figures say that they are not known.
+        }
+    }
+
+    private static long deadPending(ShareState state) {
+        return state.ranges().stream()
+                .filter(range -> range.stage() != Stage.AVAILABLE)
+                .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
+                .sum();
+    }
+
+    /** Available records that retention has deleted do not count. Pure. */
+    static QueueFigures figures(ShareState state, String topic, Measure measure) {
+        long logStart = measure.logStartOffset();
+        long start = Math.max(state.endOffset(), logStart);
+        long lag = Math.max(0, measure.readableEnd() - start);
+        for (Range range : state.ranges()) {
+            long first =
+                    range.stage() == Stage.AVAILABLE ? Math.max(range.firstOffset(), logStart) : range.firstOffset();
+            if (first <= range.lastOffset()) {
+                lag += range.lastOffset() - first + 1;
+                start = Math.min(start, first);
+            }
+        }
+        return new QueueFigures(
+                state.key().group(),
+                topic,
+                state.key().partition(),
+                start,
+                state.term(),
+                measure.readableEnd() < 0 ? -1 : lag,
+                measure.inFlight(),
+                state.retried(),
+                state.dead(),
+                deadPending(state),
+                lag == 0 ? -1 : measure.oldestTimestamp());
+    }
+
+    /** Measures the queues of partitions that this broker leads. */
+    MeasureQueues.Result measure(MeasureQueues request) {
+        return new MeasureQueues.Result(
+                request.queues().stream().map(this::measure).toList());
+    }
+
+    private Measure measure(MeasureQueues.Queue wanted) {
+        Key key = wanted.key();
+        try {
+            PartitionReader reader =
+                    services.led(key.topicId(), key.partition()).reader();
+            if (wanted.hasDeadLetters()) {
+                queues.resume(key);
+            }
+            Isolation isolation =
+                    services.settings().configOf(services.image(), key.group()).isolation();
+            long inFlight = queues.find(key)
+                    .filter(queue -> queue.epoch() == wanted.epoch())
+                    .map(queue -> queue.look(SharePartition::locked))
+                    .orElse(0L);
+            long start = reader.logStartOffset();
+            return new Measure(
+                    start,
+                    reader.end(isolation),
+                    inFlight,
+                    timestamp(reader, Math.max(start, wanted.startOffset()), isolation));
+        } catch (RequestException e) {
+            return UNKNOWN;
+        }
+    }
+
+    /** Of the first record from an offset on; -1 when there is none, or it cannot be read. */
+    private static long timestamp(PartitionReader reader, long offset, Isolation isolation) {
+        long from = offset;
+        for (int i = 0; i < MOST_READS && from < reader.end(isolation); i++) {
+            try (LogSlice slice = reader.read(from, 1, isolation)) {
+                for (RecordBatch batch : RecordBatches.in(slice.toBuffer())) {
+                    if (!batch.isControl() && batch.recordCount() > 0) {
+                        return Unfolding.of(batch, records -> timestamp(records, offset, batch.maxTimestamp()));
+                    }
+                    from = batch.nextOffset();
+                }
+            } catch (RequestException | InvalidBatchException e) {
+                break;
+            }
+        }
+        return -1;
+    }
+
+    private static long timestamp(RawRecords records, long offset, long otherwise) {
+        for (RawRecord record : records) {
+            if (record.offset() >= offset) {
+                return record.timestamp();
+            }
+        }
+        return otherwise;
+    }
+}

@@ -1,0 +1,143 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.ShareState.Range;
+import io.gokafka.api.request.ShareState.Stage;
+import io.gokafka.api.request.WriteShareStates.Write;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.feature.share.StoredShare.Origin;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.StateRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The bytes of {@link ShareRecord}s and of stored states. These formats are stored: a change needs a new number and a new feature level. Pure. */
+final class ShareCodec {
+    private static final int OPENED = 1;
+    private static final int WRITTEN = 2;
+    private static final int RESET = 3;
+    private static final int TOPIC_DELETED = 4;
+    private static final int GROUP_DELETED = 5;
+
+    /** The position is the stored number. */
+    private static final List<Stage> STAGES = List.of(Stage.AVAILABLE, Stage.EXHAUSTED, Stage.REJECTED, Stage.FINISHED);
+
+    private ShareCodec() {}
+
+    static StateRecord encode(ShareRecord record) {
+        ByteWriter out = new ByteWriter();
+        int type = switch (record) {
+            case ShareRecord.Opened(Key key, long term, long start, Origin origin) -> {
+                write(write(out, key).number(term).number(start), origin);
+                yield OPENED;
+            }
+            case ShareRecord.Written(Write w) -> {
+                write(write(out, w.key()).number(w.epoch()).number(w.term()), w.ranges());
+                out.number(w.retried()).number(w.dead());
+                yield WRITTEN;
+            }
+            case ShareRecord.Reset(Key key, long start, Origin origin) -> {
+                write(write(out, key).number(start), origin);
+                yield RESET;
+            }
+            case ShareRecord.TopicDeleted(String group, UUID topicId) -> {
+                write(out.text(group), topicId);
+                yield TOPIC_DELETED;
+            }
+            case ShareRecord.GroupDeleted(String group, long version) -> {
+                out.text(group).number(version);
+                yield GROUP_DELETED;
+            }
+        };
+        return new StateRecord(new byte[] {(byte) type}, out.toBytes(), FeatureLevel.QUEUES);
+    }
+
+    /** Throws a {@link RuntimeException} when the bytes are no record of this version. */
+    static ShareRecord decode(byte @Nullable [] type, byte @Nullable [] value) {
+        if (type == null || type.length != 1 || value == null) {
+            throw new IllegalArgumentException("a record of the share groups' state lacks its type or its value");
+        }
+        ByteReader in = new ByteReader(value);
+        ShareRecord record = switch (type[0]) {
+            case OPENED -> new ShareRecord.Opened(key(in), in.number(), in.number(), origin(in));
+            case WRITTEN ->
+                new ShareRecord.Written(
+                        new Write(key(in), in.number(), in.number(), ranges(in), in.number(), in.number()));
+            case RESET -> new ShareRecord.Reset(key(in), in.number(), origin(in));
+            case TOPIC_DELETED -> new ShareRecord.TopicDeleted(in.text(), uuid(in));
+            case GROUP_DELETED -> new ShareRecord.GroupDeleted(in.text(), in.number());
+            default ->
+                throw new IllegalArgumentException(
+                        "the share groups' state has a record of the unknown type " + type[0]);
+        };
+        in.end();
+        return record;
+    }
+
+    /** Writes a state without its group. */
+    static void write(ByteWriter out, StoredShare share) {
+        ShareState state = share.toState();
+        write(out, state.key().topicId()).number(state.key().partition());
+        write(out.number(state.epoch()).number(state.term()).number(state.endOffset()), state.ranges());
+        write(out.number(state.retried()).number(state.dead()), share.origin());
+    }
+
+    static StoredShare share(ByteReader in, String group) {
+        Key key = new Key(group, uuid(in), in.integer());
+        return new StoredShare(
+                new ShareState(key, in.number(), in.number(), in.number(), ranges(in), in.number(), in.number()),
+                origin(in));
+    }
+
+    private static ByteWriter write(ByteWriter out, Key key) {
+        return write(out.text(key.group()), key.topicId()).number(key.partition());
+    }
+
+    private static Key key(ByteReader in) {
+        return new Key(in.text(), uuid(in), in.integer());
+    }
+
+    private static ByteWriter write(ByteWriter out, UUID id) {
+        return out.number(id.getMostSignificantBits()).number(id.getLeastSignificantBits());
+    }
+
+    private static UUID uuid(ByteReader in) {
+        return new UUID(in.number(), in.number());
+    }
+
+    private static void write(ByteWriter out, Origin origin) {
+        out.number(origin.index()).number(origin.partitionCount());
+    }
+
+    private static Origin origin(ByteReader in) {
+        return new Origin(in.number(), in.integer());
+    }
+
+    /** Offsets are distances from the range before, which are mostly small. */
+    private static void write(ByteWriter out, List<Range> ranges) {
+        out.number(ranges.size());
+        long previous = 0;
+        for (Range range : ranges) {
+            out.number(range.firstOffset() - previous).number(range.lastOffset() - range.firstOffset());
+            out.number(STAGES.indexOf(range.stage()))
+                    .number(range.deliveryCount())
+                    .number(range.dueTime());
+            previous = range.lastOffset();
+        }
+    }
+
+    private static List<Range> ranges(ByteReader in) {
+        List<Range> ranges = new ArrayList<>();
+        long previous = 0;
+        for (int left = in.length(); left > 0; left--) {
+            long first = previous + in.number();
+            previous = first + in.number();
+            ranges.add(new Range(first, previous, STAGES.get(in.integer()), in.integer(), in.number()));
+        }
+        return ranges;
+    }
+}

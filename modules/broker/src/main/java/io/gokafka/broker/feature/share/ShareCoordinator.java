@@ -1,0 +1,237 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListShareStates;
+import io.gokafka.api.request.OpenShareState;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ResetShareStates;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.WriteShareStates;
+import io.gokafka.api.request.WriteShareStates.Outcome;
+import io.gokafka.api.request.WriteShareStates.Write;
+import io.gokafka.broker.coordinator.Coordinator;
+import io.gokafka.broker.coordinator.CoordinatorErrors;
+import io.gokafka.broker.coordinator.TopicMark;
+import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.feature.share.StoredShare.Origin;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.StateOperations;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Answers the requests about the stored states in one partition of {@code __share_group_state}.
+ *
+ * <p>The replay checks the epoch and the term of each record. So each decision has a key of its own, many decisions share one sync, and an answer is
+ * read from the state after the commit.
+ *
+ * <p>Threading: safe for use by several threads; does not block.
+ */
+final class ShareCoordinator implements Coordinator {
+    static final String TOPIC = "__share_group_state";
+
+    /** No state is created beyond this {@link ShareStates#weight}. */
+    static final long MOST_WEIGHT = 500_000;
+
+    private static final CoordinatorErrors ERRORS =
+            new CoordinatorErrors("this broker does not coordinate the share group's state any more; try again");
+
+    private final StateOperations<ShareStates> operations;
+    private final TopicView topics;
+    private final Supplier<ClusterImage> image;
+    private final AtomicLong decisions = new AtomicLong();
+
+    ShareCoordinator(StateOperations<ShareStates> operations, TopicView topics, Supplier<ClusterImage> image) {
+        this.operations = operations;
+        this.topics = topics;
+        this.image = image;
+    }
+
+    /** {@link ShareUpkeep} does the periodic work, because that work asks other brokers. */
+    @Override
+    public CompletableFuture<Void> tick() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    CompletableFuture<OpenShareState.Result> open(OpenShareState request) {
+        return commit(states -> opening(states, request), states -> {
+            Optional<StoredShare> share = states.find(request.key());
+            share.ifPresent(found -> checkTerm(found, request.term()));
+            // A reset may have followed this request's record. Its state is not open for the leader.
+            if (share.filter(found -> found.term() < request.term()).isPresent()) {
+                throw new RequestException(
+                        ErrorCode.UNAVAILABLE, "the share group's state has just changed; try again");
+            }
+            return new OpenShareState.Result(share.map(StoredShare::toState));
+        });
+    }
+
+    private List<ShareRecord> opening(ShareStates states, OpenShareState request) {
+        Key key = request.key();
+        Optional<StoredShare> share = states.find(key);
+        if (share.isPresent()) {
+            checkTerm(share.get(), request.term());
+            return List.of(
+                    new ShareRecord.Opened(key, request.term(), -1, share.get().origin()));
+        }
+        long start = isAddedPartition(states, key) ? 0 : request.startOffset().orElse(-1);
+        if (start < 0) {
+            return List.of();
+        }
+        checkRoom(states, 1);
+        return List.of(new ShareRecord.Opened(key, request.term(), start, origin(key)));
+    }
+
+    /** As in Kafka, a partition that was added after the group began to use the topic is read from its start. */
+    private static boolean isAddedPartition(ShareStates states, Key key) {
+        return states.of(key.group()).stream()
+                .anyMatch(other -> other.key().topicId().equals(key.topicId())
+                        && other.origin().partitionCount() <= key.partition());
+    }
+
+    private static void checkTerm(StoredShare share, long term) {
+        if (share.term() > term) {
+            throw new RequestException(
+                    ErrorCode.FENCED_TERM,
+                    "the leader of term " + share.term() + " has opened the share group's state: term " + term
+                            + " is over");
+        }
+    }
+
+    private static void checkRoom(ShareStates states, long added) {
+        if (added > 0 && states.weight() + added > MOST_WEIGHT) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED,
+                    "the group's partition of " + TOPIC + " is full: delete share groups that are not used any more");
+        }
+    }
+
+    private Origin origin(Key key) {
+        Optional<ClusterImage.Topic> topic =
+                image.get().topic(key.topicId()).filter(t -> key.partition() < t.partitionCount());
+        return topic.flatMap(found -> topics.mark(found.name())
+                        .filter(mark -> mark.id().equals(key.topicId()))
+                        .map(mark -> new Origin(mark.index(), found.partitionCount())))
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNAVAILABLE,
+                        "the coordinator of the share group's state does not know partition " + key.partition()
+                                + " of topic " + key.topicId() + "; try again"));
+    }
+
+    CompletableFuture<WriteShareStates.Result> write(List<Write> writes) {
+        // A write that was fenced at the decision has no record. It must not count as stored when the state fits it
+        // later.
+        Outcome[] decided = new Outcome[writes.size()];
+        return commit(
+                states -> {
+                    List<ShareRecord> records = new ArrayList<>();
+                    for (int i = 0; i < decided.length; i++) {
+                        decided[i] = states.check(writes.get(i));
+                        if (decided[i] == Outcome.STORED
+                                && !writes.get(i).ranges().isEmpty()) {
+                            records.add(new ShareRecord.Written(writes.get(i)));
+                        }
+                    }
+                    return records;
+                },
+                states -> new WriteShareStates.Result(IntStream.range(0, decided.length)
+                        .mapToObj(i -> decided[i] == Outcome.STORED ? states.check(writes.get(i)) : decided[i])
+                        .toList()));
+    }
+
+    CompletableFuture<ListShareStates.Result> list(String group) {
+        return ERRORS.translate(() -> operations.readConfirmed(states -> new ListShareStates.Result(
+                states.of(group).stream().map(StoredShare::toState).toList())));
+    }
+
+    CompletableFuture<ResetShareStates.Result> reset(ResetShareStates request) {
+        return commit(states -> resetting(states, request), _ -> new ResetShareStates.Result());
+    }
+
+    private List<ShareRecord> resetting(ShareStates states, ResetShareStates request) {
+        List<ShareRecord> records = new ArrayList<>();
+        if (request.deleteAll()) {
+            records.add(new ShareRecord.GroupDeleted(request.group(), ShareRecord.GroupDeleted.ANY_VERSION));
+        }
+        request.deletedTopics().forEach(id -> records.add(new ShareRecord.TopicDeleted(request.group(), id)));
+        long added = 0;
+        for (ResetShareStates.Start start : request.starts()) {
+            Key key = new Key(request.group(), start.topicId(), start.partition());
+            records.add(new ShareRecord.Reset(key, start.offset(), origin(key)));
+            added += states.find(key).isEmpty() ? 1 : 0;
+        }
+        checkRoom(states, added);
+        return records;
+    }
+
+    /** Copies of some states, for figures. They may be out of date. */
+    CompletableFuture<List<ShareState>> peek(Predicate<StoredShare> wanted) {
+        return operations.readUnconfirmed(
+                states -> states.all().filter(wanted).map(StoredShare::toState).toList());
+    }
+
+    /** The {@link ShareStates#version} of each group. They may be out of date. */
+    CompletableFuture<Map<String, Long>> versions() {
+        return operations.readUnconfirmed(states -> states.groups().stream()
+                .collect(Collectors.toMap(group -> group, states::version, (first, _) -> first, TreeMap::new)));
+    }
+
+    /** Deletes a group's states, unless one was opened or reset since the version was read. */
+    CompletableFuture<Boolean> deleteIfUnused(String group, long version) {
+        return commit(_ -> List.of(new ShareRecord.GroupDeleted(group, version)), states -> states.version(group) == 0);
+    }
+
+    /** Deletes the states of deleted topics. The id of a deleted topic never comes again, so the search needs no confirmed state. */
+    CompletableFuture<Boolean> forgetDeletedTopics() {
+        return operations
+                .readUnconfirmed(states -> states.all()
+                        .filter(share -> topics.isGone(new TopicMark(
+                                share.key().topicId(), share.origin().index())))
+                        .<ShareRecord>map(share -> new ShareRecord.TopicDeleted(
+                                share.key().group(), share.key().topicId()))
+                        .distinct()
+                        .limit(100)
+                        .toList())
+                .thenCompose(gone ->
+                        gone.isEmpty() ? CompletableFuture.completedFuture(false) : commit(_ -> gone, _ -> true));
+    }
+
+    /** Commits records, or confirms the leader when there are none. Then reads the answer from a state that has the records. */
+    private <T> CompletableFuture<T> commit(
+            Function<ShareStates, List<ShareRecord>> decide, Function<ShareStates, T> answer) {
+        return ERRORS.translate(() -> operations
+                .decide(
+                        Long.toString(decisions.incrementAndGet()),
+                        states -> new Decision<>(
+                                decide.apply(states).stream()
+                                        .map(ShareCodec::encode)
+                                        .toList(),
+                                true))
+                .thenCompose(
+                        _ -> operations.readUnconfirmed(answer).exceptionallyCompose(ShareCoordinator::afterCommit)));
+    }
+
+    /** The records are committed, so a failure to read must not say that nothing was done. */
+    private static <T> CompletableFuture<T> afterCommit(Throwable failure) {
+        boolean isVerdict =
+                CoordinatorErrors.hasCode(failure, ErrorCode.FENCED_TERM) || !CoordinatorErrors.isRetriable(failure);
+        return CompletableFuture.failedFuture(
+                isVerdict
+                        ? failure
+                        : new RequestException(
+                                ErrorCode.INDETERMINATE,
+                                String.valueOf(CoordinatorErrors.cause(failure).getMessage())));
+    }
+}

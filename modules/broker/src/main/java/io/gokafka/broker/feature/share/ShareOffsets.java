@@ -1,0 +1,174 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AlterShareOffsets;
+import io.gokafka.api.request.CheckShareGroup;
+import io.gokafka.api.request.DeleteShareOffsets;
+import io.gokafka.api.request.DescribeShareOffsets;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.ListShareStates;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ResetShareStates;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.broker.feature.contract.ShareGroups;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.text.Printable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Describes, resets and deletes the offsets of share groups. Runs on the group's coordinator, which knows whether the group has members, and asks the
+ * coordinator of the group's state.
+ *
+ * <p>Threading: safe for use by several threads. Each request blocks on its own virtual thread.
+ */
+final class ShareOffsets {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final int LONGEST_GROUP = Short.MAX_VALUE;
+
+    private final ShareServices services;
+    private final ShareGroups groups;
+    private final QueueMeter meter;
+
+    ShareOffsets(ShareServices services, ShareGroups groups, QueueMeter meter) {
+        this.services = services;
+        this.groups = groups;
+        this.meter = meter;
+    }
+
+    void addTo(RequestRouter router) {
+        router.addBlocking(DescribeShareOffsets.class, (request, _) -> describe(request));
+        router.addBlocking(AlterShareOffsets.class, (request, _) -> alter(request));
+        router.addBlocking(DeleteShareOffsets.class, (request, _) -> delete(request));
+        router.addBlocking(CheckShareGroup.class, (request, _) -> new CheckShareGroup.Result(exists(request.group())));
+    }
+
+    static void checkName(String group) {
+        if (group.isEmpty() || group.length() > LONGEST_GROUP) {
+            throw new RequestException(
+                    ErrorCode.INVALID_GROUP, "a group's name has 1 to " + LONGEST_GROUP + " characters");
+        }
+    }
+
+    /** Deletes all states of a group that is about to be deleted. Does not block. */
+    CompletableFuture<Void> deleteAll(String group) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        Thread.ofVirtual().name("share-group-deletion").start(() -> {
+            try {
+                services.calls().reset(new ResetShareStates(group, List.of(), List.of(), true));
+                done.complete(null);
+            } catch (InterruptedException | RuntimeException e) {
+                done.completeExceptionally(services.failureOf(e).toException());
+            }
+        });
+        return done;
+    }
+
+    private boolean exists(String group) throws InterruptedException {
+        try {
+            services.calls().await(groups.require(group), PATIENCE);
+            return true;
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.UNKNOWN_GROUP) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private List<ShareState> states(String group) throws InterruptedException {
+        return services.calls().askState(group, new ListShareStates(group)).states();
+    }
+
+    private DescribeShareOffsets.Result describe(DescribeShareOffsets request) throws InterruptedException {
+        String group = request.group();
+        checkName(group);
+        Optional<Set<TopicPartition>> named = request.partitions().map(HashSet::new);
+        ClusterImage image = services.image();
+        List<ShareState> states = exists(group) ? states(group) : List.of();
+        List<ShareState> wanted = states.stream()
+                .filter(state -> image.topic(state.key().topicId())
+                        .map(topic ->
+                                new TopicPartition(topic.name(), state.key().partition()))
+                        .filter(partition ->
+                                named.map(set -> set.contains(partition)).orElse(true))
+                        .isPresent())
+                .toList();
+        Map<TopicPartition, QueueFigures> figures = new TreeMap<>();
+        named.orElse(Set.of())
+                .forEach(each -> figures.put(
+                        each, new QueueFigures(group, each.topic(), each.partition(), -1, -1, -1, -1, -1, -1, -1, -1)));
+        meter.figures(wanted).forEach(each -> figures.put(new TopicPartition(each.topic(), each.partition()), each));
+        return new DescribeShareOffsets.Result(List.copyOf(figures.values()), Map.of());
+    }
+
+    private AlterShareOffsets.Result alter(AlterShareOffsets request) throws InterruptedException {
+        services.requireLevel();
+        checkName(request.group());
+        services.calls().await(groups.requireEmpty(request.group(), true), PATIENCE);
+        Map<TopicPartition, Failure> failures = new HashMap<>();
+        List<ResetShareStates.Start> starts = new ArrayList<>();
+        new TreeMap<>(request.offsets()).forEach((partition, offset) -> {
+            try {
+                starts.add(start(request.group(), partition, offset));
+            } catch (RequestException e) {
+                failures.put(partition, e.failure());
+            }
+        });
+        if (!starts.isEmpty()) {
+            services.calls().reset(new ResetShareStates(request.group(), starts, List.of(), false));
+        }
+        return new AlterShareOffsets.Result(failures);
+    }
+
+    private ResetShareStates.Start start(String group, TopicPartition partition, long offset) {
+        Key key = ShareServices.key(group, services.topic(partition.topic()), partition.partition());
+        if (offset < 0) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST, "the start offset is " + offset + ": allowed are 0 or more");
+        }
+        return new ResetShareStates.Start(key.topicId(), key.partition(), offset);
+    }
+
+    private DeleteShareOffsets.Result delete(DeleteShareOffsets request) throws InterruptedException {
+        checkName(request.group());
+        services.calls().await(groups.requireEmpty(request.group(), false), PATIENCE);
+        Set<UUID> used = states(request.group()).stream()
+                .map(state -> state.key().topicId())
+                .collect(Collectors.toSet());
+        Map<String, Failure> failures = new HashMap<>();
+        List<UUID> deleted = new ArrayList<>();
+        for (String name : new LinkedHashSet<>(request.topics())) {
+            services.image()
+                    .topic(name)
+                    .map(ClusterImage.Topic::id)
+                    .filter(used::contains)
+                    .ifPresentOrElse(
+                            deleted::add,
+                            () -> failures.put(
+                                    name,
+                                    Failure.of(
+                                            ErrorCode.UNKNOWN_TOPIC,
+                                            "the share group has no offsets of topic '" + Printable.text(name) + "'")));
+        }
+        if (!deleted.isEmpty()) {
+            services.calls().reset(new ResetShareStates(request.group(), List.of(), deleted, false));
+        }
+        return new DeleteShareOffsets.Result(failures);
+    }
+}

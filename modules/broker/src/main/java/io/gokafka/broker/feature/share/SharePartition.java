@@ -1,0 +1,430 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.AcknowledgeType;
+import io.gokafka.api.request.Acknowledgement;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareFetch.Acquired;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Range;
+import io.gokafka.api.request.ShareState.Stage;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.feature.share.OffsetRanges.Span;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Predicate;
+
+/**
+ * The records of one share group in one partition, as the partition's leader sees them. Decides who gets which records, and what an acknowledgement
+ * or a timeout does. Pure: no clock, no I/O. Not thread-safe.
+ *
+ * <p>Offsets from {@code end} on are new. Each offset before {@code end} is in one place: available, paused, locked, waiting for the dead-letter
+ * topic, in a {@link Change} that is not stored yet, or nowhere. An offset that is nowhere is finished. So one stuck record costs one range, however
+ * many records pass it.
+ */
+final class SharePartition {
+    /** A batch is not acquired to its end beyond so many locks. */
+    static final int MOST_LOCKS = 20_000;
+
+    /**
+     * The settings and the time of one decision.
+     *
+     * @param nanos a steady clock, for locks
+     * @param millis the time of day, for the pauses before retries
+     * @param maxRanges no new offsets are acquired while there are so many ranges
+     */
+    record Moment(ShareGroupConfig config, long nanos, long millis, int maxRanges) {}
+
+    /**
+     * The offsets of a batch in the log.
+     *
+     * @param isDeliverable false for markers, aborted records and batches without records
+     */
+    record Batch(long first, long last, boolean isDeliverable) {}
+
+    /** Offsets on their way to a stored state. They are neither delivered nor acknowledged before {@link #stored}. */
+    record Change(List<Transition> transitions) {
+        boolean isEmpty() {
+            return transitions.isEmpty();
+        }
+
+        List<Range> ranges() {
+            return transitions.stream().map(Transition::range).toList();
+        }
+    }
+
+    /** {@code companions} is as in {@link History}. */
+    record Transition(Range range, long companions) {}
+
+    /**
+     * The deliveries of a record so far.
+     *
+     * @param companions how many records came in the first delivery; later deliveries have a part of that
+     */
+    private record History(int count, long companions) {}
+
+    private record Lock(String member, History history, long deadline) {}
+
+    private record Death(Stage stage, int count) {}
+
+    private final OffsetRanges<History> available = new OffsetRanges<>();
+    private final Queue<Transition> paused =
+            new PriorityQueue<>(Comparator.comparingLong(each -> each.range().dueTime()));
+    private final OffsetRanges<Lock> locks = new OffsetRanges<>();
+    private final OffsetRanges<Death> archiving = new OffsetRanges<>();
+
+    /** Offsets without a record to deliver. Any leader would skip them again, so they are stored with the next change. */
+    private final OffsetRanges<Stage> skipped = new OffsetRanges<>();
+
+    private long end;
+    private long locked;
+    private int storing;
+    private long retried;
+    private long dead;
+
+    /** No lock ends earlier. Without meaning while there are no locks. */
+    private long firstDeadline;
+
+    SharePartition(ShareState state, Moment now) {
+        end = state.endOffset();
+        retried = state.retried();
+        dead = state.dead();
+        // The clock of the leader that stored a due time may have been ahead.
+        long latest = now.millis + now.config.maxRetryBackoff().toMillis();
+        for (Range range : state.ranges()) {
+            long due = Math.min(range.dueTime(), latest);
+            place(new Transition(
+                    new Range(range.firstOffset(), range.lastOffset(), range.stage(), range.deliveryCount(), due),
+                    range.lastOffset() - range.firstOffset() + 1));
+        }
+    }
+
+    long locked() {
+        return locked;
+    }
+
+    long retried() {
+        return retried;
+    }
+
+    long dead() {
+        return dead;
+    }
+
+    /** How many ranges are in memory. */
+    int ranges() {
+        return available.size() + paused.size() + locks.size() + archiving.size() + skipped.size() + storing;
+    }
+
+    /** Whether the stored state has all that a later leader needs. */
+    boolean isSettled() {
+        return locks.isEmpty() && storing == 0 && skipped.isEmpty() && archiving.isEmpty();
+    }
+
+    /** The offset to read the log from; empty when nothing can be acquired below {@code readableEnd}. */
+    OptionalLong nextOffset(long readableEnd, Moment now) {
+        while (!paused.isEmpty() && paused.element().range.dueTime() <= now.millis) {
+            makeAvailable(paused.remove());
+        }
+        if (locked >= now.config.maxRecordLocks() || (available.isEmpty() && ranges() >= now.maxRanges)) {
+            return OptionalLong.empty();
+        }
+        long next = available.first().map(Span::first).orElse(end);
+        return next < readableEnd ? OptionalLong.of(next) : OptionalLong.empty();
+    }
+
+    /** When the first paused record is due, in milliseconds since 1970; {@code Long.MAX_VALUE} when no record is paused. */
+    long nextDueTime() {
+        return paused.isEmpty() ? Long.MAX_VALUE : paused.element().range.dueTime();
+    }
+
+    /**
+     * Acquires records for a claim.
+     *
+     * @param from an offset that {@link #nextOffset} has returned
+     * @param batches what the log has from that offset on, without leaving a batch out. So offsets between the batches have no records
+     */
+    void acquire(Claim claim, long from, List<Batch> batches, Moment now) {
+        OffsetRanges<History> taken = new OffsetRanges<>();
+        long before = claim.count();
+        long cursor = from;
+        for (Batch batch : batches) {
+            if (claim.wanted() == 0 || locked >= now.config.maxRecordLocks()) {
+                break;
+            }
+            skip(cursor, batch.isDeliverable ? batch.first - 1 : batch.last);
+            if (batch.isDeliverable && !take(claim, Math.max(cursor, batch.first), batch.last, taken, now)) {
+                claim.end();
+            }
+            cursor = Math.max(cursor, batch.last + 1);
+        }
+        for (Span<History> span : taken.all()) {
+            History history = span.value();
+            long companions = history.count == 0 ? claim.count() - before : history.companions;
+            lock(span.first(), span.last(), claim.member(), new History(history.count + 1, companions), now);
+        }
+    }
+
+    /** Takes the available offsets of one batch, then its new offsets. False when the claim must not go on behind the batch. */
+    private boolean take(Claim claim, long first, long last, OffsetRanges<History> taken, Moment now) {
+        for (Span<History> span : available.within(first, last)) {
+            long size = Math.min(span.size(), admitted(claim, span.value().count) ? room(claim, span.value(), now) : 0);
+            if (size > 0) {
+                var _ = available.remove(span.first(), span.first() + size - 1);
+                note(claim, span.first(), size, span.value(), taken);
+            }
+            if (size < span.size()) {
+                return false;
+            }
+        }
+        if (end > last) {
+            return true;
+        }
+        History fresh = new History(0, 0);
+        long size = claim.isThrottled() || ranges() >= now.maxRanges
+                ? 0
+                : Math.min(last - end + 1, room(claim, fresh, now));
+        if (size > 0) {
+            note(claim, end, size, fresh, taken);
+            end += size;
+        }
+        return end > last;
+    }
+
+    private static boolean admitted(Claim claim, int count) {
+        return count > 0 || !claim.isThrottled();
+    }
+
+    /**
+     * How many records of a history the claim may take. As in Kafka, records come in ever smaller portions from half the delivery limit on, and
+     * alone at their last delivery. So a record that crashes its worker does not take its neighbours along.
+     */
+    private long room(Claim claim, History history, Moment now) {
+        int limit = now.config.deliveryCountLimit();
+        int half = Math.max(2, (limit + 1) / 2);
+        if (history.count >= half) {
+            boolean isLast = history.count >= limit - 1;
+            if (claim.count() == 0) {
+                claim.throttle(isLast ? 1 : Math.max(1, history.companions >> (history.count - half + 1)));
+            } else if (isLast || !claim.isThrottled()) {
+                return 0;
+            }
+        }
+        return claim.isExact() ? Math.min(claim.wanted(), now.config.maxRecordLocks() - locked) : MOST_LOCKS - locked;
+    }
+
+    private void note(Claim claim, long first, long size, History history, OffsetRanges<History> taken) {
+        taken.put(first, first + size - 1, history);
+        claim.add(first, first + size - 1, history.count + 1);
+        locked += size;
+    }
+
+    private void lock(long first, long last, String member, History history, Moment now) {
+        long deadline = now.nanos + now.config.recordLockDuration().toNanos();
+        if (locks.isEmpty() || deadline - firstDeadline < 0) {
+            firstDeadline = deadline;
+        }
+        locks.put(first, last, new Lock(member, history, deadline));
+    }
+
+    /** Finishes the available and new offsets before the log's start. A member that holds a deleted record can still acknowledge it. */
+    void skipDeleted(long logStartOffset) {
+        skip(0, logStartOffset - 1);
+    }
+
+    private void skip(long first, long last) {
+        if (first > last) {
+            return;
+        }
+        available.remove(first, last).forEach(span -> skipped.put(span.first(), span.last(), Stage.FINISHED));
+        if (last >= end) {
+            skipped.put(end, last, Stage.FINISHED);
+            end = last + 1;
+        }
+    }
+
+    /** Undoes an acquisition whose answer was never sent. The records do not count as delivered. */
+    void giveBack(String member, List<Acquired> acquired) {
+        for (Acquired range : acquired) {
+            for (Span<Lock> span : locks.within(range.firstOffset(), range.lastOffset())) {
+                History history = span.value().history;
+                if (span.value().member.equals(member) && history.count == range.deliveryCount()) {
+                    unlock(span);
+                    available.put(span.first(), span.last(), new History(history.count - 1, history.companions));
+                }
+            }
+        }
+    }
+
+    /**
+     * Applies all acknowledgements, or none.
+     *
+     * @throws RequestException {@code INVALID_RECORD_STATE} when the member does not hold an offset; {@code INVALID_REQUEST}
+     */
+    Change acknowledge(String member, List<Acknowledgement> acknowledgements, Moment now) {
+        List<Acknowledgements.Run> runs = Acknowledgements.runs(acknowledgements);
+        runs.forEach(run -> check(member, run, now.config));
+        List<Transition> transitions = new ArrayList<>();
+        for (Acknowledgements.Run run : runs) {
+            for (Span<Lock> span : locks.within(run.first(), run.last())) {
+                History history = span.value().history;
+                switch (run.type()) {
+                    case GAP, ACCEPT -> transitions.add(move(span, Stage.FINISHED, 0));
+                    case REJECT -> transitions.add(kill(span, Stage.REJECTED, now));
+                    case RELEASE -> transitions.add(release(span, now.config.backoffAfter(history.count), now));
+                    case RENEW -> lock(span.first(), span.last(), member, history, now);
+                }
+            }
+        }
+        return change(transitions);
+    }
+
+    private void check(String member, Acknowledgements.Run run, ShareGroupConfig config) {
+        if (run.type() == AcknowledgeType.RENEW && !config.renewEnabled()) {
+            throw new RequestException(
+                    ErrorCode.INVALID_RECORD_STATE,
+                    "the group does not allow renewing locks: set share.renew.acknowledge.enable=true");
+        }
+        long next = run.first();
+        for (Span<Lock> span : locks.within(run.first(), run.last())) {
+            if (span.first() != next || !span.value().member.equals(member)) {
+                break;
+            }
+            next = span.last() + 1;
+        }
+        if (next <= run.last()) {
+            throw notHeld(next);
+        }
+    }
+
+    static RequestException notHeld(long offset) {
+        return new RequestException(
+                ErrorCode.INVALID_RECORD_STATE,
+                "the member does not hold offset " + offset
+                        + ": the lock has expired, the leader has changed, or the record is acknowledged already");
+    }
+
+    /** Releases what a member holds, at once: the records have not failed. Each counts as delivered, or a crashing member would loop for ever. */
+    Change releaseAll(String member, Moment now) {
+        return releaseWhere(lock -> lock.member.equals(member), now);
+    }
+
+    /** Releases the records whose locks have expired, at once: they have waited already. Also stores the skipped offsets. */
+    Change expire(Moment now) {
+        if (locks.isEmpty() || now.nanos - firstDeadline < 0) {
+            return change(new ArrayList<>());
+        }
+        Change change = releaseWhere(lock -> now.nanos - lock.deadline >= 0, now);
+        firstDeadline = now.nanos
+                + locks.all().stream()
+                        .mapToLong(span -> span.value().deadline - now.nanos)
+                        .min()
+                        .orElse(0);
+        return change;
+    }
+
+    private Change releaseWhere(Predicate<Lock> applies, Moment now) {
+        List<Transition> transitions = new ArrayList<>();
+        for (Span<Lock> span : List.copyOf(locks.all())) {
+            if (applies.test(span.value())) {
+                transitions.add(release(span, Duration.ZERO, now));
+            }
+        }
+        return change(transitions);
+    }
+
+    private Transition release(Span<Lock> span, Duration pause, Moment now) {
+        if (span.value().history.count >= now.config.deliveryCountLimit()) {
+            return kill(span, Stage.EXHAUSTED, now);
+        }
+        retried += span.size();
+        return move(span, Stage.AVAILABLE, pause.isZero() ? 0 : now.millis + pause.toMillis());
+    }
+
+    private Transition kill(Span<Lock> span, Stage cause, Moment now) {
+        dead += span.size();
+        return move(span, now.config.deadLetterTopic().isPresent() ? cause : Stage.FINISHED, 0);
+    }
+
+    private Transition move(Span<Lock> span, Stage stage, long dueTime) {
+        unlock(span);
+        History history = span.value().history;
+        return new Transition(new Range(span.first(), span.last(), stage, history.count, dueTime), history.companions);
+    }
+
+    private void unlock(Span<Lock> span) {
+        var _ = locks.remove(span.first(), span.last());
+        locked -= span.size();
+    }
+
+    /** Whether records wait for the dead-letter topic. */
+    boolean hasDeadLetters() {
+        return !archiving.isEmpty();
+    }
+
+    /** The first offsets that wait for the dead-letter topic, at most so many. They stay until {@link #archive}. */
+    List<Range> deadLetters(int most) {
+        List<Range> found = new ArrayList<>();
+        long left = most;
+        for (Iterator<Span<Death>> spans = archiving.all().iterator(); spans.hasNext() && left > 0; ) {
+            Span<Death> span = spans.next();
+            long size = Math.min(left, span.size());
+            found.add(new Range(span.first(), span.first() + size - 1, span.value().stage, span.value().count, 0));
+            left -= size;
+        }
+        return found;
+    }
+
+    /** Finishes offsets that the dead-letter topic has. */
+    Change archive(List<Range> written) {
+        List<Transition> transitions = new ArrayList<>();
+        for (Range range : written) {
+            archiving.remove(range.firstOffset(), range.lastOffset()).forEach(span -> transitions.add(finished(span)));
+        }
+        return change(transitions);
+    }
+
+    private Change change(List<Transition> transitions) {
+        skipped.remove(0, Long.MAX_VALUE).forEach(span -> transitions.add(finished(span)));
+        storing += transitions.size();
+        return new Change(transitions);
+    }
+
+    private static Transition finished(Span<?> span) {
+        return new Transition(new Range(span.first(), span.last(), Stage.FINISHED, 0, 0), 0);
+    }
+
+    /** A change is on a majority's disks, and takes effect. Called at most once for each change. */
+    void stored(Change change) {
+        storing -= change.transitions.size();
+        change.transitions.forEach(this::place);
+    }
+
+    private void place(Transition transition) {
+        Range range = transition.range;
+        switch (range.stage()) {
+            case AVAILABLE -> {
+                if (range.dueTime() == 0) {
+                    makeAvailable(transition);
+                } else {
+                    paused.add(transition);
+                }
+            }
+            case EXHAUSTED, REJECTED ->
+                archiving.put(range.firstOffset(), range.lastOffset(), new Death(range.stage(), range.deliveryCount()));
+            case FINISHED -> {}
+        }
+    }
+
+    private void makeAvailable(Transition transition) {
+        Range range = transition.range;
+        available.put(
+                range.firstOffset(), range.lastOffset(), new History(range.deliveryCount(), transition.companions));
+    }
+}

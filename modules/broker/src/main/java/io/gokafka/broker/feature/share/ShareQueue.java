@@ -1,0 +1,363 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.Acknowledgement;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.ShareState.Range;
+import io.gokafka.api.request.WriteShareStates.Outcome;
+import io.gokafka.api.request.WriteShareStates.Write;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.WakeUp;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * One share group in one partition, for one term of this broker's leadership and one epoch of the stored state. Connects a {@link SharePartition}
+ * with the log, the stored state and the fetches that wait.
+ *
+ * <p>Threading: safe for use by several threads. {@code lock} guards the share partition, and is never held during I/O. {@code reading} lets one
+ * fetch read at a time, so that fetches do not read the same batches. Only {@link #acquire} blocks.
+ */
+final class ShareQueue {
+    /** A fetch that finds only offsets without records looks at its other partitions after so many reads. */
+    private static final int MOST_READS = 16;
+
+    /** A queue in use learns of a reset or a deletion this late at most, even without acknowledgements. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+    private static final Duration IDLE = Duration.ofMinutes(5);
+
+    private final ShareServices services;
+    private final Key key;
+    private final long epoch;
+    private final long term;
+    private final HostedPartition hosted;
+    private final StateWriter writer;
+    private final Supplier<ShareGroupConfig> config;
+    private final QueueReader reader;
+    private final SharePartition records;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final ReentrantLock reading = new ReentrantLock();
+
+    /** Only the first is woken. A fetch that leaves wakes the next, so one record does not wake all workers. */
+    private final Queue<WakeUp> waiting = new ConcurrentLinkedQueue<>();
+
+    private final Runnable wakeFirst = this::wakeFirst;
+    private volatile boolean closed;
+    private volatile long lastUsed;
+    private volatile long lastWritten;
+
+    private ShareQueue(ShareServices services, HostedPartition hosted, ShareState state, StateWriter writer) {
+        this.services = services;
+        this.key = state.key();
+        this.epoch = state.epoch();
+        this.term = state.term();
+        this.hosted = hosted;
+        this.writer = writer;
+        this.config = services.configOf(key.group());
+        this.reader = new QueueReader(hosted.reader());
+        this.records = new SharePartition(state, services.now(config.get()));
+        this.lastUsed = services.nanos();
+        this.lastWritten = lastUsed;
+    }
+
+    /** A queue on a state that has this leader's term. */
+    static ShareQueue open(ShareServices services, HostedPartition hosted, ShareState state, StateWriter writer) {
+        ShareQueue queue = new ShareQueue(services, hosted, state, writer);
+        hosted.replica().highWatermark().call(queue.wakeFirst);
+        return queue;
+    }
+
+    Key key() {
+        return key;
+    }
+
+    long epoch() {
+        return epoch;
+    }
+
+    HostedPartition hosted() {
+        return hosted;
+    }
+
+    ShareGroupConfig config() {
+        return config.get();
+    }
+
+    /** False for good once the term is over, the state was reset, or the queue was closed as idle. */
+    boolean isOpen() {
+        return !closed && hosted.replica().isLeader() && hosted.replica().role().term() == term;
+    }
+
+    void close() {
+        closed = true;
+        hosted.replica().highWatermark().forget(wakeFirst);
+        waiting.forEach(WakeUp::wake);
+    }
+
+    /** Reads the share partition under its lock. */
+    <T> T look(Function<SharePartition, T> query) {
+        lock.lock();
+        try {
+            return query.apply(records);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void update(Consumer<SharePartition> action) {
+        lock.lock();
+        try {
+            action.accept(records);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private SharePartition.Moment now() {
+        return services.now(config.get());
+    }
+
+    /**
+     * Acquires records, and adds them to a delivery. What was acquired stays in the delivery when a read fails.
+     *
+     * @param mayExceed whether a first batch of more than {@code maxBytes} is taken
+     */
+    void acquire(Delivery delivery, int maxBytes, boolean mayExceed) throws InterruptedException {
+        lastUsed = services.nanos();
+        if (nextOffset(now()).isEmpty()) {
+            return;
+        }
+        reading.lockInterruptibly();
+        try {
+            int reads = 0;
+            while (reads++ < MOST_READS
+                    && readOnce(delivery, maxBytes - delivery.bytes(), mayExceed && delivery.isEmpty())) {
+                // each read goes on behind the one before
+            }
+        } finally {
+            reading.unlock();
+        }
+    }
+
+    private boolean readOnce(Delivery delivery, int maxBytes, boolean mayExceed) {
+        Claim claim = delivery.claim();
+        SharePartition.Moment before = now();
+        OptionalLong next =
+                claim.wanted() > 0 && (maxBytes > 0 || mayExceed) ? nextOffset(before) : OptionalLong.empty();
+        // An earlier offset may have become available meanwhile. It is left to the next fetch: an answer's offsets
+        // ascend.
+        if (next.isEmpty()
+                || (!delivery.isEmpty()
+                        && next.getAsLong() <= claim.acquired().getLast().lastOffset())) {
+            return false;
+        }
+        long from = next.getAsLong();
+        long wanted = Math.min(claim.wanted(), before.config().maxRecordLocks());
+        QueueReader.Read read;
+        try {
+            read = reader.read(
+                    from,
+                    wanted,
+                    Math.max(0, maxBytes),
+                    mayExceed,
+                    before.config().isolation());
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.OFFSET_OUT_OF_RANGE
+                    && from < hosted.reader().logStartOffset()) {
+                return true; // deleted meanwhile
+            }
+            throw e;
+        }
+        update(partition -> {
+            if (isOpen()) {
+                partition.acquire(claim, from, read.batches(), now());
+            }
+        });
+        delivery.keep(read);
+        return !read.batches().isEmpty();
+    }
+
+    private OptionalLong nextOffset(SharePartition.Moment now) {
+        if (!isOpen()) {
+            return OptionalLong.empty();
+        }
+        long start = hosted.reader().logStartOffset();
+        long end = hosted.reader().end(now.config().isolation());
+        return look(partition -> {
+            OptionalLong next = partition.nextOffset(end, now);
+            if (next.isPresent() && next.getAsLong() < start) {
+                partition.skipDeleted(start);
+                return partition.nextOffset(end, now);
+            }
+            return next;
+        });
+    }
+
+    /** How long a fetch may sleep before there is work without a wake-up, in nanoseconds; 0 when there is work now. */
+    long nanosUntilWork() {
+        long delayed = hosted.reader().nanosUntilDue();
+        SharePartition.Moment now = now();
+        if (!isOpen() || nextOffset(now).isPresent()) {
+            return 0;
+        }
+        long due = look(SharePartition::nextDueTime);
+        return due == Long.MAX_VALUE
+                ? delayed
+                : Math.min(delayed, TimeUnit.MILLISECONDS.toNanos(Math.max(1, due - now.millis())));
+    }
+
+    void watch(WakeUp fetch) {
+        waiting.add(fetch);
+    }
+
+    void unwatch(WakeUp fetch) {
+        waiting.remove(fetch);
+        wakeIfWork();
+    }
+
+    private void wakeIfWork() {
+        if (!waiting.isEmpty() && nanosUntilWork() != Long.MAX_VALUE) {
+            wakeFirst();
+        }
+    }
+
+    private void wakeFirst() {
+        WakeUp first = waiting.peek();
+        if (first != null) {
+            first.wake();
+        }
+    }
+
+    /** See {@link SharePartition#giveBack}. */
+    void giveBack(Claim claim) {
+        update(partition -> partition.giveBack(claim.member(), claim.acquired()));
+        wakeIfWork();
+    }
+
+    /**
+     * Applies acknowledgements.
+     *
+     * @return completes once they are stored, with whether a write was needed. Fails as {@link ShareAcknowledge.PartitionResult} says
+     */
+    CompletableFuture<Boolean> acknowledge(String member, List<Acknowledgement> acknowledgements) {
+        lastUsed = services.nanos();
+        return store(partition -> partition.acknowledge(member, acknowledgements, now()));
+    }
+
+    /** See {@link SharePartition#releaseAll}; completes as {@link #acknowledge}. */
+    CompletableFuture<Boolean> releaseAll(String member) {
+        return store(partition -> partition.releaseAll(member, now()));
+    }
+
+    /** See {@link SharePartition#archive}; completes as {@link #acknowledge}. */
+    CompletableFuture<Boolean> archive(List<Range> written) {
+        return store(partition -> partition.archive(written));
+    }
+
+    /** Completes when the stored state still has this queue's epoch and term. The queue is closed otherwise. */
+    CompletableFuture<Boolean> verify() {
+        lastUsed = services.nanos();
+        return send(look(partition -> new Storing(new SharePartition.Change(List.of()), partition)));
+    }
+
+    private CompletableFuture<Boolean> store(Function<SharePartition, SharePartition.Change> decide) {
+        Storing storing = look(partition -> new Storing(decide.apply(partition), partition));
+        if (storing.change.isEmpty()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        CompletableFuture<Boolean> answer = send(storing);
+        wakeIfWork(); // locks are free for new records
+        return answer;
+    }
+
+    private CompletableFuture<Boolean> send(Storing storing) {
+        lastWritten = services.nanos();
+        writer.add(storing);
+        return storing.answer;
+    }
+
+    /** Expires locks, and closes a queue that is over or idle. Does not block. */
+    void tick() {
+        long nanos = services.nanos();
+        update(partition -> {
+            if (!isOpen() || (partition.isSettled() && nanos - lastUsed > IDLE.toNanos())) {
+                close();
+            }
+        });
+        if (closed) {
+            return;
+        }
+        var _ = store(partition -> partition.expire(now()));
+        if (lastUsed - lastWritten > CHECK_INTERVAL.toNanos()) {
+            var _ = verify();
+        }
+        if (!waiting.isEmpty() && nanosUntilWork() == 0) {
+            wakeFirst(); // a setting or a limit has changed
+        }
+    }
+
+    /** A change on its way to the stored state. Made under the lock. */
+    private final class Storing implements StateWriter.Pending {
+        private final SharePartition.Change change;
+        private final Write write;
+        private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
+
+        Storing(SharePartition.Change change, SharePartition partition) {
+            this.change = change;
+            this.write = new Write(key, epoch, term, change.ranges(), partition.retried(), partition.dead());
+        }
+
+        @Override
+        public Write write() {
+            return write;
+        }
+
+        @Override
+        public void settled(Outcome outcome) {
+            switch (outcome) {
+                case STORED -> {
+                    update(partition -> partition.stored(change));
+                    answer.complete(true);
+                    if (!waiting.isEmpty()) {
+                        wakeIfWork();
+                    }
+                }
+                case FENCED_TERM ->
+                    fenced(ErrorCode.INDETERMINATE, "another broker leads the partition now; the change may be stored");
+                case FENCED_EPOCH ->
+                    fenced(ErrorCode.FENCED_STATE_EPOCH, "the share group's offsets were reset or deleted");
+            }
+        }
+
+        private void fenced(ErrorCode code, String message) {
+            close();
+            answer.completeExceptionally(new RequestException(code, message));
+        }
+
+        @Override
+        public void late(Failure why) {
+            answer.completeExceptionally(new RequestException(
+                    ErrorCode.INDETERMINATE,
+                    "the coordinator of the share group's state has not confirmed the change: " + why.message()));
+        }
+
+        @Override
+        public boolean isWanted() {
+            return isOpen() && !(change.isEmpty() && answer.isDone());
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.consensus.Role;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.OpenShareState;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.text.Printable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/**
+ * The queues that this broker leads. A queue is loaded from its stored state at its first use in a term.
+ *
+ * <p>Threading: safe for use by several threads; does not block. Each load has a virtual thread.
+ */
+final class ShareQueues {
+    static final int MOST_QUEUES = 20_000;
+
+    /** After a failover many queues are loaded at once. */
+    private static final int MOST_LOADS = 64;
+
+    private final ShareServices services;
+    private final Map<Key, CompletableFuture<ShareQueue>> queues = new ConcurrentHashMap<>();
+    private final Map<Integer, StateWriter> writers = new ConcurrentHashMap<>();
+    private final Semaphore loads = new Semaphore(MOST_LOADS);
+
+    ShareQueues(ShareServices services) {
+        this.services = services;
+    }
+
+    /** The queue, if it is loaded and open. */
+    Optional<ShareQueue> find(Key key) {
+        return Optional.ofNullable(queues.get(key)).flatMap(ShareQueues::loaded).filter(ShareQueue::isOpen);
+    }
+
+    /** The queues that are loaded; some may be closed. */
+    List<ShareQueue> all() {
+        return queues.values().stream().flatMap(each -> loaded(each).stream()).toList();
+    }
+
+    static Optional<ShareQueue> loaded(CompletableFuture<ShareQueue> queue) {
+        return queue.state() == Future.State.SUCCESS ? Optional.of(queue.resultNow()) : Optional.empty();
+    }
+
+    /**
+     * The queue with the epoch that the stored state has at this call or later. So a member that joins after a reset starts at the new offset.
+     *
+     * @throws RequestException when this broker does not lead the partition, or has too many queues
+     */
+    CompletableFuture<ShareQueue> attach(Key key) {
+        return open(
+                key,
+                true,
+                queue -> queue.verify()
+                        .thenApply(_ -> queue)
+                        .exceptionallyCompose(fault -> queue.isOpen()
+                                ? CompletableFuture.failedFuture(new RequestException(
+                                        ErrorCode.UNAVAILABLE,
+                                        services.failureOf(fault).message()))
+                                : open(key, true, CompletableFuture::completedFuture)));
+    }
+
+    /** Loads a queue whose stored state exists, so that its dead letters are written without a member. */
+    void resume(Key key) {
+        var _ = open(key, false, CompletableFuture::completedFuture);
+    }
+
+    private CompletableFuture<ShareQueue> open(
+            Key key, boolean mayCreate, Function<ShareQueue, CompletableFuture<ShareQueue>> ifLoadedEarlier) {
+        HostedPartition hosted = services.led(key.topicId(), key.partition());
+        if (queues.size() >= MOST_QUEUES && !queues.containsKey(key)) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED,
+                    "this broker serves " + MOST_QUEUES
+                            + " partitions of share groups, the most that it can; add brokers");
+        }
+        CompletableFuture<ShareQueue> load = new CompletableFuture<>();
+        CompletableFuture<ShareQueue> present =
+                queues.compute(key, (_, known) -> known == null || isOver(known) ? load : known);
+        if (!load.equals(present)) {
+            return Objects.requireNonNull(present).thenCompose(ifLoadedEarlier);
+        }
+        // Taken now: records that are produced during the load come after the member's first fetch.
+        long latest = hosted.reader()
+                .end(services.settings().configOf(services.image(), key.group()).isolation());
+        Thread.ofVirtual().name("share-load").start(() -> {
+            try {
+                load.complete(load(key, hosted, mayCreate ? OptionalLong.of(latest) : OptionalLong.empty()));
+            } catch (InterruptedException | RuntimeException e) {
+                load.completeExceptionally(forMember(services.failureOf(e)).toException());
+            }
+        });
+        return load;
+    }
+
+    private static boolean isOver(CompletableFuture<ShareQueue> queue) {
+        if (!queue.isDone()) {
+            return false;
+        }
+        Optional<ShareQueue> loaded = loaded(queue);
+        if (loaded.filter(ShareQueue::isOpen).isPresent()) {
+            return false;
+        }
+        loaded.ifPresent(ShareQueue::close);
+        return true;
+    }
+
+    /** A member would take a fenced term for its own. */
+    private static Failure forMember(Failure failure) {
+        return failure.code() == ErrorCode.FENCED_TERM ? Failure.of(ErrorCode.NO_LEADER, failure.message()) : failure;
+    }
+
+    /** Stores this leader's term before anything is delivered. From then on the writes of earlier leaders are refused. */
+    private ShareQueue load(Key key, HostedPartition hosted, OptionalLong latest) throws InterruptedException {
+        loads.acquire();
+        try {
+            if (!(hosted.replica().role() instanceof Role.Leader leader)) {
+                throw new ConsensusException.NotLeader(hosted.replica().role().leader());
+            }
+            Optional<ShareState> state = stored(key, leader.term(), OptionalLong.empty());
+            if (state.isEmpty() && latest.isPresent() && services.calls().groupExists(key.group())) {
+                state = stored(key, leader.term(), OptionalLong.of(firstOffset(key, hosted, latest.getAsLong())));
+            }
+            ShareState found = state.orElseThrow(() -> new RequestException(
+                    ErrorCode.UNKNOWN_GROUP,
+                    "there is no share group '" + Printable.text(key.group())
+                            + "': join the group before the first fetch"));
+            return ShareQueue.open(services, hosted, found, writerOf(key.group()));
+        } finally {
+            loads.release();
+        }
+    }
+
+    private Optional<ShareState> stored(Key key, long term, OptionalLong start) throws InterruptedException {
+        return services.calls()
+                .askState(key.group(), new OpenShareState(key, term, start))
+                .state();
+    }
+
+    private long firstOffset(Key key, HostedPartition hosted, long latest) {
+        ShareGroupConfig config = services.settings().configOf(services.image(), key.group());
+        return switch (config.autoOffsetReset()) {
+            case ShareGroupConfig.OffsetReset.Earliest _ -> hosted.reader().logStartOffset();
+            case ShareGroupConfig.OffsetReset.Latest _ -> latest;
+            case ShareGroupConfig.OffsetReset.ByDuration(Duration age) -> {
+                long since = Math.max(0, services.clock().millis() - age.toMillis());
+                yield Math.min(
+                        latest,
+                        hosted.reader()
+                                .offset(new ListOffsets.Query.AtTime(since), config.isolation())
+                                .offset());
+            }
+        };
+    }
+
+    /** All groups of one partition of the internal topic have one coordinator, so the first group's name finds it for all. */
+    private StateWriter writerOf(String group) {
+        return writers.computeIfAbsent(
+                services.calls().statePartition(group),
+                _ -> new StateWriter(
+                        (request, timeout) -> services.calls().askStateOnce(group, request, timeout),
+                        services.kernel().failures()::toRequestException,
+                        services.clock().nanos()));
+    }
+
+    /** Releases what a member holds in all its group's queues; completes when that is stored or has failed. */
+    CompletableFuture<Void> releaseAll(String group, String member) {
+        return CompletableFuture.allOf(all().stream()
+                .filter(queue -> queue.key().group().equals(group) && queue.isOpen())
+                .map(queue -> queue.releaseAll(member).exceptionally(_ -> false))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Ticks all queues, and forgets the closed ones. */
+    void tick() {
+        long ranges = 0;
+        for (ShareQueue queue : all()) {
+            queue.tick();
+            ranges += queue.look(SharePartition::ranges);
+        }
+        services.countRanges(ranges);
+        queues.values().removeIf(ShareQueues::isOver);
+    }
+}

@@ -1,0 +1,37 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.WriteShareStates.Write;
+import io.gokafka.broker.feature.share.StoredShare.Origin;
+import java.util.UUID;
+
+/**
+ * A record of {@code __share_group_state}. Each record is a command that the replay checks again. So decisions need not wait for each other's
+ * commits.
+ */
+sealed interface ShareRecord {
+    /**
+     * Raises the term of a state.
+     *
+     * @param startOffset creates a state that does not exist; -1 for no creation
+     */
+    record Opened(Key key, long term, long startOffset, Origin origin) implements ShareRecord {}
+
+    /** Merges a write, unless it is fenced. */
+    record Written(Write write) implements ShareRecord {}
+
+    /** Replaces a state by one with a new epoch. */
+    record Reset(Key key, long startOffset, Origin origin) implements ShareRecord {}
+
+    /** Deletes a group's states of one topic. */
+    record TopicDeleted(String group, UUID topicId) implements ShareRecord {}
+
+    /**
+     * Deletes a group's states.
+     *
+     * @param version does nothing when the group has another {@link ShareStates#version}; {@link #ANY_VERSION} for no condition
+     */
+    record GroupDeleted(String group, long version) implements ShareRecord {
+        static final long ANY_VERSION = -1;
+    }
+}

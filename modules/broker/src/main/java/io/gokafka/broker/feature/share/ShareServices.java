@@ -1,0 +1,143 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.feature.contract.ShareSettings;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.text.Printable;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/** What the parts of the share feature on one broker have in common. Safe for use by several threads. */
+final class ShareServices {
+    /** A queue with so many ranges acquires no new records. */
+    static final int MOST_RANGES = 10_000;
+
+    /** While the broker's queues have more ranges together, {@link #FEW_RANGES} is the limit of each. */
+    private static final long MOST_RANGES_OF_BROKER = 500_000;
+
+    private static final int FEW_RANGES = 50;
+
+    private final KernelServices kernel;
+    private final ShareSettings settings;
+    private final CoordinatorClock clock;
+    private final BrokerCalls calls;
+    private volatile int maxRanges = MOST_RANGES;
+
+    ShareServices(KernelServices kernel, ShareSettings settings, CoordinatorClock clock, BrokerCalls calls) {
+        this.kernel = kernel;
+        this.settings = settings;
+        this.clock = clock;
+        this.calls = calls;
+    }
+
+    KernelServices kernel() {
+        return kernel;
+    }
+
+    ShareSettings settings() {
+        return settings;
+    }
+
+    CoordinatorClock clock() {
+        return clock;
+    }
+
+    BrokerCalls calls() {
+        return calls;
+    }
+
+    ClusterImage image() {
+        return kernel.metadata().image();
+    }
+
+    long nanos() {
+        return clock.nanos().getAsLong();
+    }
+
+    Failure failureOf(Throwable fault) {
+        return kernel.failures().toRequestException(fault).failure();
+    }
+
+    /** Throws {@code UNSUPPORTED} while some broker is too old for share groups. */
+    void requireLevel() {
+        image().level().require(FeatureLevel.QUEUES, "share groups");
+    }
+
+    SharePartition.Moment now(ShareGroupConfig config) {
+        return new SharePartition.Moment(config, nanos(), clock.millis(), maxRanges);
+    }
+
+    /** Notes how many ranges all queues have. */
+    void countRanges(long ranges) {
+        maxRanges = ranges > MOST_RANGES_OF_BROKER ? FEW_RANGES : MOST_RANGES;
+    }
+
+    /** The present settings of a group. They are parsed again only when they have changed. */
+    Supplier<ShareGroupConfig> configOf(String group) {
+        record Parsed(Map<String, String> own, ShareGroupConfig config) {}
+        AtomicReference<Parsed> last = new AtomicReference<>(new Parsed(Map.of(), settings.configOf(Map.of())));
+        return () -> {
+            Map<String, String> own = image().groupConfigs().getOrDefault(group, Map.of());
+            Parsed parsed = Objects.requireNonNull(last.get());
+            if (!parsed.own().equals(own)) {
+                parsed = new Parsed(own, settings.configOf(own));
+                last.set(parsed);
+            }
+            return parsed.config();
+        };
+    }
+
+    /**
+     * The partition, if this broker leads it and knows all its committed records.
+     *
+     * @throws RequestException {@code UNKNOWN_TOPIC_ID}, {@code NOT_LEADER} or {@code NO_LEADER}
+     */
+    HostedPartition led(UUID topicId, int partition) {
+        ClusterImage.Topic topic = image().topic(topicId).orElseThrow(() -> unknownTopic(topicId));
+        Optional<HostedPartition> here = kernel.hosted().find(new ClusterImage.PartitionKey(topicId, partition));
+        if (here.isPresent()
+                && here.get().replica().isLeaderReady()
+                && here.get().replica().hasBegun()) {
+            return here.get();
+        }
+        Optional<BrokerId> leader =
+                kernel.directory().leader(topic.name(), partition).filter(id -> !id.equals(kernel.self()));
+        throw kernel.failures().toRequestException(new ConsensusException.NotLeader(leader));
+    }
+
+    static RequestException unknownTopic(UUID id) {
+        return new RequestException(ErrorCode.UNKNOWN_TOPIC_ID, "there is no topic with id " + id);
+    }
+
+    /** The topic of a name; throws {@code UNKNOWN_TOPIC}. */
+    ClusterImage.Topic topic(String name) {
+        return image().topic(name)
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNKNOWN_TOPIC, "topic '" + Printable.text(name) + "' does not exist"));
+    }
+
+    /** The key of a group's state; throws {@code UNKNOWN_PARTITION}. */
+    static Key key(String group, ClusterImage.Topic topic, int partition) {
+        if (partition < 0 || partition >= topic.partitionCount()) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_PARTITION,
+                    "topic '" + topic.name() + "' has partitions 0 to " + (topic.partitionCount() - 1) + ", not "
+                            + partition);
+        }
+        return new Key(group, topic.id(), partition);
+    }
+}

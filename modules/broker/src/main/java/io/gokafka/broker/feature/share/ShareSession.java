@@ -1,0 +1,128 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.SharedPartition;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.partition.WakeUp;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member's session with this broker: the next epoch, and the partitions to fetch.
+ *
+ * <p>Threading: safe for use by several threads. {@link ShareSessions} changes the epoch and the partitions under its lock.
+ */
+final class ShareSession {
+    record Id(String group, String member) {}
+
+    /** A partition of the session, and the queue that the session has attached to. */
+    static final class Entry {
+        private final SharedPartition name;
+        private volatile @Nullable CompletableFuture<ShareQueue> queue;
+
+        Entry(SharedPartition name) {
+            this.name = name;
+        }
+
+        SharedPartition name() {
+            return name;
+        }
+
+        Optional<CompletableFuture<ShareQueue>> queue() {
+            return Optional.ofNullable(queue);
+        }
+
+        void attach(CompletableFuture<ShareQueue> attached) {
+            queue = attached;
+        }
+
+        void detach() {
+            queue = null;
+        }
+    }
+
+    private final Id id;
+    private final String remote;
+    private final Supplier<ShareGroupConfig> config;
+    private final Map<SharedPartition, Entry> partitions = new LinkedHashMap<>();
+    private volatile int nextEpoch = ShareFetch.OPEN;
+    private volatile boolean closed;
+    private volatile @Nullable WakeUp waiting;
+    private long lastUsed;
+
+    ShareSession(Id id, String remote, Supplier<ShareGroupConfig> config) {
+        this.id = id;
+        this.remote = remote;
+        this.config = config;
+    }
+
+    Id id() {
+        return id;
+    }
+
+    /** The address of the connection that has opened the session. */
+    String remote() {
+        return remote;
+    }
+
+    ShareGroupConfig config() {
+        return config.get();
+    }
+
+    int nextEpoch() {
+        return nextEpoch;
+    }
+
+    long lastUsed() {
+        return lastUsed;
+    }
+
+    Map<SharedPartition, Entry> partitions() {
+        return partitions;
+    }
+
+    /** Uses up an epoch. A fetch that waits ends: its member has something to say. */
+    void advance(long nanos) {
+        nextEpoch = after(nextEpoch);
+        lastUsed = nanos;
+        wake();
+    }
+
+    private static int after(int epoch) {
+        return epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+    }
+
+    /** Whether no request has come since the one of this epoch. */
+    boolean isLatest(int epoch) {
+        return !closed && nextEpoch == after(epoch);
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    void close() {
+        closed = true;
+        wake();
+    }
+
+    /** Names the fetch to wake; the fetch checks {@link #isLatest} afterwards. */
+    void waitOn(WakeUp fetch) {
+        WakeUp before = waiting;
+        waiting = fetch;
+        if (before != null) {
+            before.wake();
+        }
+    }
+
+    void wake() {
+        WakeUp fetch = waiting;
+        if (fetch != null) {
+            fetch.wake();
+        }
+    }
+}

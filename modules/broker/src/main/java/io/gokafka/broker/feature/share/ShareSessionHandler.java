@@ -1,0 +1,177 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.CloseShareSession;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.PartitionAcknowledgements;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareAcknowledge;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.SharedPartition;
+import io.gokafka.broker.request.BlockingHandler;
+import io.gokafka.broker.request.RequestRouter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Handles the requests of share sessions. Epochs and acknowledgements are applied on the caller's thread, so in the order of the requests. A fetch
+ * goes on in a {@link FetchAttempt} on its own thread.
+ */
+final class ShareSessionHandler {
+    private static final int LONGEST_MEMBER = 255;
+
+    /** The answers of all sessions have about so many bytes at most, as they are in memory until they are sent. */
+    private static final int BYTES_OF_BROKER = 256 << 20;
+
+    private static final int MOST_BYTES = 16 << 20;
+
+    /**
+     * What became of one partition's acknowledgements.
+     *
+     * @param storedBy the queue whose write was stored; empty when there was no write
+     */
+    record Acknowledged(Optional<Failure> failure, Optional<ShareQueue> storedBy) {
+        static final Acknowledged NOTHING = new Acknowledged(Optional.empty(), Optional.empty());
+    }
+
+    private final ShareServices services;
+    private final ShareSessions sessions;
+    private final ShareQueues queues;
+
+    ShareSessionHandler(ShareServices services, ShareSessions sessions, ShareQueues queues) {
+        this.services = services;
+        this.sessions = sessions;
+        this.queues = queues;
+    }
+
+    void addTo(RequestRouter router) {
+        router.add(ShareFetch.class, this::fetch);
+        router.add(ShareAcknowledge.class, this::acknowledge);
+        router.add(CloseShareSession.class, this::close);
+    }
+
+    private CompletableFuture<ShareFetch.Result> fetch(ShareFetch request, RequestContext client)
+            throws InterruptedException {
+        ShareSession.Id id = checked(request.group(), request.member(), request.partitions());
+        require(
+                request.maxBytes() >= 0
+                        && request.maxRecords() >= 0
+                        && !request.maxWait().isNegative(),
+                "the bytes, the records and the waiting time of a fetch are 0 or more");
+        require(
+                request.sessionEpoch() != ShareFetch.OPEN
+                        || request.partitions().stream()
+                                .allMatch(each -> each.acknowledgements().isEmpty()),
+                "a fetch that opens a share session must have no acknowledgements");
+        List<SharedPartition> added = request.partitions().stream()
+                .map(PartitionAcknowledgements::partition)
+                .toList();
+        ShareSessions.Step step = sessions.step(
+                id, request.sessionEpoch(), client.remote(), added, request.forgotten(), services.nanos());
+        MemberTopics topics = new MemberTopics(services, id.group(), client, "ShareFetch");
+        Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged = apply(id, request.partitions(), topics);
+        CompletableFuture<Void> released = releaseIfClosed(id, request.sessionEpoch());
+        ShareFetch limited = request.atMost(Math.min(MOST_BYTES, BYTES_OF_BROKER / Math.max(1, sessions.count())));
+        BlockingHandler<ShareFetch, ShareFetch.Result> fetching = (_, _) -> {
+            released.join();
+            return new FetchAttempt(services, queues, limited, step, topics, acknowledged).run();
+        };
+        return fetching.handle(request, client);
+    }
+
+    private CompletableFuture<ShareAcknowledge.Result> acknowledge(ShareAcknowledge request, RequestContext client) {
+        ShareSession.Id id = checked(request.group(), request.member(), request.partitions());
+        if (request.sessionEpoch() == ShareFetch.OPEN) {
+            throw new RequestException(ErrorCode.INVALID_SHARE_SESSION_EPOCH, "only a fetch opens a share session");
+        }
+        ShareSession session = sessions.step(
+                        id, request.sessionEpoch(), client.remote(), List.of(), List.of(), services.nanos())
+                .session();
+        Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged =
+                apply(id, request.partitions(), new MemberTopics(services, id.group(), client, "ShareAcknowledge"));
+        List<CompletableFuture<?>> all = new ArrayList<>(acknowledged.values());
+        all.add(releaseIfClosed(id, request.sessionEpoch()));
+        return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> new ShareAcknowledge.Result(
+                        session.config().recordLockDuration(),
+                        acknowledged.entrySet().stream()
+                                .map(each -> new ShareAcknowledge.PartitionResult(
+                                        each.getKey(), each.getValue().join().failure()))
+                                .toList()));
+    }
+
+    private CompletableFuture<CloseShareSession.Result> close(CloseShareSession request, RequestContext client) {
+        return sessions.closeFrom(new ShareSession.Id(request.group(), request.member()), client.remote())
+                ? queues.releaseAll(request.group(), request.member()).thenApply(_ -> new CloseShareSession.Result())
+                : CompletableFuture.completedFuture(new CloseShareSession.Result());
+    }
+
+    private CompletableFuture<Void> releaseIfClosed(ShareSession.Id id, int epoch) {
+        return epoch == ShareFetch.CLOSE
+                ? queues.releaseAll(id.group(), id.member())
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /** The futures never fail. They are in the order of the request. */
+    private Map<SharedPartition, CompletableFuture<Acknowledged>> apply(
+            ShareSession.Id id, List<PartitionAcknowledgements> partitions, MemberTopics topics) {
+        Map<SharedPartition, CompletableFuture<Acknowledged>> all = new LinkedHashMap<>();
+        for (PartitionAcknowledgements each : partitions) {
+            CompletableFuture<Acknowledged> outcome;
+            try {
+                outcome = apply(id.member(), each, topics).exceptionally(this::failed);
+            } catch (RequestException e) {
+                outcome = CompletableFuture.completedFuture(failed(e));
+            }
+            all.put(each.partition(), outcome);
+        }
+        return all;
+    }
+
+    private CompletableFuture<Acknowledged> apply(String member, PartitionAcknowledgements given, MemberTopics topics) {
+        if (given.acknowledgements().isEmpty()) {
+            return CompletableFuture.completedFuture(Acknowledged.NOTHING);
+        }
+        Key key = topics.keyOf(given.partition());
+        ShareQueue queue = queues.find(key).orElseThrow(() -> {
+            var _ = services.led(key.topicId(), key.partition());
+            return SharePartition.notHeld(given.acknowledgements().getFirst().firstOffset());
+        });
+        return queue.acknowledge(member, given.acknowledgements())
+                .thenApply(
+                        wrote -> wrote ? new Acknowledged(Optional.empty(), Optional.of(queue)) : Acknowledged.NOTHING);
+    }
+
+    private Acknowledged failed(Throwable fault) {
+        return new Acknowledged(Optional.of(services.failureOf(fault)), Optional.empty());
+    }
+
+    private ShareSession.Id checked(String group, String member, List<PartitionAcknowledgements> partitions) {
+        services.requireLevel();
+        ShareOffsets.checkName(group);
+        require(!member.isEmpty() && member.length() <= LONGEST_MEMBER, "a member's id has 1 to 255 characters");
+        Set<SharedPartition> named = new HashSet<>();
+        for (PartitionAcknowledgements each : partitions) {
+            require(
+                    each.partition().topic().length() <= TopicNames.MAX_LENGTH,
+                    "a topic's name has at most 249 characters");
+            require(named.add(each.partition()), "the request names a partition twice");
+        }
+        return new ShareSession.Id(group, member);
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new RequestException(ErrorCode.INVALID_REQUEST, otherwise);
+        }
+    }
+}

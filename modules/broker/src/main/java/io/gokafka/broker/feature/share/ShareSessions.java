@@ -1,0 +1,165 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.SharedPartition;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The share sessions of this broker, with Kafka's rules for epochs. Pure: the caller gives the time.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class ShareSessions {
+    /** Of all sessions together. */
+    static final int MOST_PARTITIONS = 200_000;
+
+    /** Longer than a fetch can wait. A transport without connections never says that a member is gone. */
+    static final Duration IDLE = Duration.ofMinutes(2);
+
+    /**
+     * A session after a request's changes.
+     *
+     * @param entries the session's partitions; none when the request has closed the session
+     */
+    record Step(ShareSession session, List<ShareSession.Entry> entries) {}
+
+    private final int maxSessions;
+    private final Function<String, Supplier<ShareGroupConfig>> configs;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<ShareSession.Id, ShareSession> sessions = new LinkedHashMap<>();
+    private int partitions;
+    private volatile int count;
+
+    ShareSessions(int maxSessions, Function<String, Supplier<ShareGroupConfig>> configs) {
+        this.maxSessions = maxSessions;
+        this.configs = configs;
+    }
+
+    int count() {
+        return count;
+    }
+
+    /**
+     * Checks and uses up a request's epoch, and changes the session's partitions. A refused request changes nothing.
+     *
+     * @param remote the client's address
+     * @throws RequestException {@code SHARE_SESSION_NOT_FOUND}, {@code INVALID_SHARE_SESSION_EPOCH} or {@code SHARE_SESSION_LIMIT_REACHED}
+     */
+    Step step(
+            ShareSession.Id id,
+            int epoch,
+            String remote,
+            List<SharedPartition> added,
+            List<SharedPartition> forgotten,
+            long nanos) {
+        lock.lock();
+        try {
+            ShareSession session = epoch == ShareFetch.OPEN ? open(id, remote, added.size()) : find(id, epoch);
+            if (epoch == ShareFetch.CLOSE) {
+                remove(session);
+                return new Step(session, List.of());
+            }
+            Map<SharedPartition, ShareSession.Entry> entries = session.partitions();
+            checkPartitions(
+                    added.stream().filter(name -> !entries.containsKey(name)).count());
+            partitions -= entries.size();
+            added.forEach(name -> entries.computeIfAbsent(name, ShareSession.Entry::new));
+            forgotten.forEach(entries::remove);
+            partitions += entries.size();
+            session.advance(nanos);
+            return new Step(session, List.copyOf(entries.values()));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** As in Kafka, the member keeps the records that it holds when a new session replaces its old one. */
+    private ShareSession open(ShareSession.Id id, String remote, int added) {
+        ShareSession old = sessions.get(id);
+        if (old == null && sessions.size() >= maxSessions) {
+            throw new RequestException(
+                    ErrorCode.SHARE_SESSION_LIMIT_REACHED,
+                    "this broker has " + maxSessions
+                            + " share sessions: close consumers, or raise group-share-max-sessions");
+        }
+        checkPartitions(added - (old == null ? 0L : old.partitions().size()));
+        if (old != null) {
+            remove(old);
+        }
+        ShareSession session = new ShareSession(id, remote, configs.apply(id.group()));
+        sessions.put(id, session);
+        count = sessions.size();
+        return session;
+    }
+
+    private void checkPartitions(long added) {
+        if (partitions + added > MOST_PARTITIONS) {
+            throw new RequestException(
+                    ErrorCode.SHARE_SESSION_LIMIT_REACHED,
+                    "the share sessions of this broker would have more than " + MOST_PARTITIONS
+                            + " partitions: close consumers");
+        }
+    }
+
+    private ShareSession find(ShareSession.Id id, int epoch) {
+        ShareSession session = sessions.get(id);
+        if (session == null) {
+            throw new RequestException(
+                    ErrorCode.SHARE_SESSION_NOT_FOUND,
+                    "this broker has no share session of the member: open one with epoch 0");
+        }
+        if (epoch != ShareFetch.CLOSE && epoch != session.nextEpoch()) {
+            throw new RequestException(
+                    ErrorCode.INVALID_SHARE_SESSION_EPOCH,
+                    "the share session expects epoch " + session.nextEpoch() + ", not " + epoch
+                            + ": open a new one with epoch 0");
+        }
+        return session;
+    }
+
+    private void remove(ShareSession session) {
+        sessions.remove(session.id());
+        count = sessions.size();
+        partitions -= session.partitions().size();
+        session.close();
+    }
+
+    /** Closes a session that a connection has opened; false when there is no such session. */
+    boolean closeFrom(ShareSession.Id id, String remote) {
+        lock.lock();
+        try {
+            ShareSession session = sessions.get(id);
+            if (session == null || !session.remote().equals(remote)) {
+                return false;
+            }
+            remove(session);
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Closes the sessions that were idle for {@link #IDLE} beyond their locks. Their members hold no records any more. */
+    void expire(long nanos) {
+        lock.lock();
+        try {
+            sessions.values().stream()
+                    .filter(session -> nanos - session.lastUsed() > IDLE.toNanos())
+                    .filter(session -> nanos - session.lastUsed()
+                            > IDLE.plus(session.config().recordLockDuration()).toNanos())
+                    .toList()
+                    .forEach(this::remove);
+        } finally {
+            lock.unlock();
+        }
+    }
+}

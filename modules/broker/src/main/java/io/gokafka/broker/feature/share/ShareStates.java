@@ -1,0 +1,182 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.record.Record;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.WriteShareStates.Outcome;
+import io.gokafka.api.request.WriteShareStates.Write;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.feature.share.StoredShare.Origin;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.ReplicatedState;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The stored states of the share groups in one partition of {@code __share_group_state}. Owned by the thread of its state machine. */
+final class ShareStates implements ReplicatedState {
+    private static final int IMAGE_FORMAT = 1;
+
+    private static final class Group {
+        private final Map<Key, StoredShare> shares = new LinkedHashMap<>();
+        private long version;
+    }
+
+    private final Supplier<FeatureLevel> level;
+    private final Map<String, Group> groups = new LinkedHashMap<>();
+
+    /** The source of epochs and versions. It outlives deleted groups, so no epoch comes twice. */
+    private long counter;
+
+    private long weight;
+
+    ShareStates(Supplier<FeatureLevel> level) {
+        this.level = level;
+    }
+
+    @Override
+    public FeatureLevel level() {
+        return level.get();
+    }
+
+    /** The number of states and of their ranges: a measure of the memory. */
+    long weight() {
+        return weight;
+    }
+
+    Set<String> groups() {
+        return Collections.unmodifiableSet(groups.keySet());
+    }
+
+    Collection<StoredShare> of(String group) {
+        Group found = groups.get(group);
+        return found == null ? List.of() : Collections.unmodifiableCollection(found.shares.values());
+    }
+
+    Stream<StoredShare> all() {
+        return groups.values().stream().flatMap(group -> group.shares.values().stream());
+    }
+
+    Optional<StoredShare> find(Key key) {
+        return Optional.ofNullable(groups.get(key.group())).map(group -> group.shares.get(key));
+    }
+
+    /** Changes whenever a state of the group is opened or reset; 0 for a group without states. */
+    long version(String group) {
+        Group found = groups.get(group);
+        return found == null ? 0 : found.version;
+    }
+
+    Outcome check(Write write) {
+        return find(write.key()).map(share -> share.check(write)).orElse(Outcome.FENCED_EPOCH);
+    }
+
+    @Override
+    public void replay(Record record) {
+        apply(ShareCodec.decode(record.key(), record.value()));
+    }
+
+    void apply(ShareRecord record) {
+        switch (record) {
+            case ShareRecord.Opened(Key key, long term, long start, Origin origin) -> {
+                if (start >= 0 && find(key).isEmpty()) {
+                    begin(key, start, origin);
+                }
+                find(key).ifPresent(share -> {
+                    share.open(term);
+                    Objects.requireNonNull(groups.get(key.group())).version = ++counter;
+                });
+            }
+            case ShareRecord.Written(Write write) ->
+                find(write.key()).ifPresent(share -> {
+                    weight -= share.ranges();
+                    share.merge(write);
+                    weight += share.ranges();
+                });
+            case ShareRecord.Reset(Key key, long start, Origin origin) -> begin(key, start, origin);
+            case ShareRecord.TopicDeleted(String group, UUID topicId) ->
+                delete(group, key -> key.topicId().equals(topicId));
+            case ShareRecord.GroupDeleted(String group, long version) ->
+                delete(group, _ -> version == ShareRecord.GroupDeleted.ANY_VERSION || version == version(group));
+        }
+    }
+
+    /** The term is 0: the new epoch fences all earlier writers. */
+    private void begin(Key key, long start, Origin origin) {
+        counter++;
+        add(new StoredShare(new ShareState(key, counter, 0, start, List.of(), 0, 0), origin), counter);
+    }
+
+    private void add(StoredShare share, long version) {
+        Group group = groups.computeIfAbsent(share.key().group(), _ -> new Group());
+        group.version = version;
+        StoredShare replaced = group.shares.put(share.key(), share);
+        weight += weightOf(share) - (replaced == null ? 0 : weightOf(replaced));
+    }
+
+    private void delete(String name, Predicate<Key> applies) {
+        Group group = groups.get(name);
+        if (group == null) {
+            return;
+        }
+        for (StoredShare share : List.copyOf(group.shares.values())) {
+            if (applies.test(share.key())) {
+                group.shares.remove(share.key());
+                weight -= weightOf(share);
+            }
+        }
+        if (group.shares.isEmpty()) {
+            groups.remove(name);
+        }
+    }
+
+    /** A state without ranges takes the memory of about five ranges. */
+    private static long weightOf(StoredShare share) {
+        return 5L + share.ranges();
+    }
+
+    @Override
+    public byte[] image() {
+        ByteWriter out = new ByteWriter().number(IMAGE_FORMAT).number(counter).number(groups.size());
+        groups.forEach((name, group) -> {
+            out.text(name).number(group.version).number(group.shares.size());
+            group.shares.values().forEach(share -> ShareCodec.write(out, share));
+        });
+        return out.toBytes();
+    }
+
+    @Override
+    public void restore(byte[] image) {
+        groups.clear();
+        counter = 0;
+        weight = 0;
+        if (image.length == 0) {
+            return;
+        }
+        ByteReader in = new ByteReader(image);
+        int format = in.integer();
+        if (format != IMAGE_FORMAT) {
+            throw new IllegalArgumentException(
+                    "the snapshot of the share groups' state has the unknown format " + format);
+        }
+        counter = in.number();
+        for (int left = in.length(); left > 0; left--) {
+            String name = in.text();
+            long version = in.number();
+            for (int shares = in.length(); shares > 0; shares--) {
+                add(ShareCodec.share(in, name), version);
+            }
+        }
+        in.end();
+    }
+}

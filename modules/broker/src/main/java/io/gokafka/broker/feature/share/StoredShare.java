@@ -1,0 +1,123 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.ShareState.Range;
+import io.gokafka.api.request.ShareState.Stage;
+import io.gokafka.api.request.WriteShareStates.Outcome;
+import io.gokafka.api.request.WriteShareStates.Write;
+import io.gokafka.broker.feature.share.OffsetRanges.Span;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The stored state of one share group in one partition; see {@link ShareState}. Not thread-safe.
+ *
+ * <p>A record's state only grows: by its stage, then by its delivery count. A merge keeps the greater state of each offset. So writes can be
+ * repeated and can overtake each other.
+ */
+final class StoredShare {
+    private record Value(Stage stage, int count, long dueTime) {}
+
+    private static final Comparator<Value> ORDER =
+            Comparator.comparing(Value::stage).thenComparingInt(Value::count).thenComparingLong(Value::dueTime);
+
+    /**
+     * The topic when the state was created.
+     *
+     * @param index see {@link TopicMark#index}
+     */
+    record Origin(long index, int partitionCount) {}
+
+    private final Key key;
+    private final long epoch;
+    private final Origin origin;
+    private final OffsetRanges<Value> unfinished = new OffsetRanges<>();
+    private long term;
+    private long end;
+    private long retried;
+    private long dead;
+
+    StoredShare(ShareState state, Origin origin) {
+        this.key = state.key();
+        this.epoch = state.epoch();
+        this.origin = origin;
+        this.term = state.term();
+        this.end = state.endOffset();
+        this.retried = state.retried();
+        this.dead = state.dead();
+        state.ranges().forEach(range -> unfinished.put(range.firstOffset(), range.lastOffset(), valueOf(range)));
+    }
+
+    Key key() {
+        return key;
+    }
+
+    Origin origin() {
+        return origin;
+    }
+
+    long term() {
+        return term;
+    }
+
+    int ranges() {
+        return unfinished.size();
+    }
+
+    boolean hasDeadLetters() {
+        return unfinished.all().stream().anyMatch(span -> span.value().stage != Stage.AVAILABLE);
+    }
+
+    void open(long leaderTerm) {
+        term = Math.max(term, leaderTerm);
+    }
+
+    /** What becomes of a write now. */
+    Outcome check(Write write) {
+        if (write.epoch() != epoch) {
+            return Outcome.FENCED_EPOCH;
+        }
+        return write.term() == term ? Outcome.STORED : Outcome.FENCED_TERM;
+    }
+
+    /** Merges a write, unless it is fenced. */
+    void merge(Write write) {
+        if (check(write) == Outcome.STORED) {
+            write.ranges().forEach(this::merge);
+            retried = Math.max(retried, write.retried());
+            dead = Math.max(dead, write.dead());
+        }
+    }
+
+    private void merge(Range range) {
+        if (range.lastOffset() >= end) {
+            // Acquiring is not stored, so members may hold the offsets before the range. Those are not finished.
+            unfinished.put(end, range.lastOffset(), new Value(Stage.AVAILABLE, 0, 0));
+            end = range.lastOffset() + 1;
+        }
+        if (range.stage() == Stage.FINISHED) {
+            var _ = unfinished.remove(range.firstOffset(), range.lastOffset());
+            return;
+        }
+        Value value = valueOf(range);
+        for (Span<Value> span : unfinished.within(range.firstOffset(), range.lastOffset())) {
+            if (ORDER.compare(value, span.value()) > 0) {
+                unfinished.put(span.first(), span.last(), value);
+            }
+        }
+    }
+
+    private static Value valueOf(Range range) {
+        return new Value(range.stage(), range.deliveryCount(), range.dueTime());
+    }
+
+    /** An immutable copy. */
+    ShareState toState() {
+        List<Range> ranges = unfinished.all().stream()
+                .map(span -> new Range(
+                        span.first(), span.last(), span.value().stage, span.value().count, span.value().dueTime))
+                .toList();
+        return new ShareState(key, epoch, term, end, ranges, retried, dead);
+    }
+}

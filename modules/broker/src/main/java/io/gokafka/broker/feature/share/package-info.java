@@ -1,0 +1,5 @@
+/** The records of share groups: sessions, locks, acknowledgements and their stored state. {@code docs/queue-internals.md} has the design. */
+@NullMarked
+package io.gokafka.broker.feature.share;
+
+import org.jspecify.annotations.NullMarked;
