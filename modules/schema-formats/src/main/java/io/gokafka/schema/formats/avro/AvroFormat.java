@@ -2,8 +2,9 @@ package io.gokafka.schema.formats.avro;
 
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.ReferencedSchema;
-import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
+import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.schema.formats.common.Parsing;
 import java.util.List;
 
 /** The schema type {@code AVRO}. */
@@ -18,6 +19,7 @@ public final class AvroFormat implements SchemaFormat {
 
     @Override
     public ParsedSchema parse(String text, List<ReferencedSchema> references) {
-        throw new SchemaException.UnknownFormat("this build cannot parse the schema type " + name());
+        SchemaLimits.checkSize(text, references);
+        return Parsing.guarded(() -> AvroSchema.parse(text, List.copyOf(references)));
     }
 }

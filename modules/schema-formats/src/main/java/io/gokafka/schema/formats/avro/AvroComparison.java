@@ -1,0 +1,195 @@
+package io.gokafka.schema.formats.avro;
+
+import io.gokafka.schema.formats.common.FieldPath;
+import io.gokafka.schema.formats.common.Findings;
+import io.gokafka.schema.formats.common.Words;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.avro.Schema;
+import org.apache.avro.Schema.Field;
+
+/**
+ * Decides whether a reader's schema reads all that a writer's schema writes, by "Schema Resolution" of Avro's specification.
+ *
+ * <p>The verdicts are those of the library's {@code SchemaCompatibility}, which a test checks. That class is not used, as its work has no
+ * bound, and it does not name a field inside a union.
+ */
+final class AvroComparison {
+    private final Findings findings;
+
+    AvroComparison(Findings findings) {
+        this.findings = findings;
+    }
+
+    void compare(Schema reader, Schema writer) {
+        Schema latest = findings.either(reader, writer);
+        compare(reader, writer, FieldPath.ROOT.field(isNamed(latest) ? latest.getName() : "(schema)"));
+    }
+
+    private void compare(Schema reader, Schema writer, FieldPath path) {
+        findings.step(1);
+        if (writer.isUnion()) {
+            writer.getTypes().forEach(branch -> compare(reader, branch, path));
+        } else if (reader.isUnion()) {
+            union(reader, writer, path);
+        } else if (reader.getType() == writer.getType()) {
+            sameType(reader, writer, path);
+        } else if (!isPromoted(reader.getType(), writer.getType())) {
+            findings.add(
+                    path,
+                    "TYPE_MISMATCH",
+                    findings.reader() + " has the type " + describe(reader) + ", and cannot read the type "
+                            + describe(writer) + " of " + findings.writer(),
+                    findings.either(
+                            "keep the type " + describe(writer) + ", or use a union with that type",
+                            "keep the type " + describe(reader) + ", or add a field with another name"));
+        }
+    }
+
+    private void union(Schema reader, Schema writer, FieldPath path) {
+        findings.step(reader.getTypes().size() / 8);
+        List<Schema> candidates = reader.getTypes().stream()
+                .filter(branch -> branch.getType() == writer.getType()
+                        ? !isNamed(branch) || hasNameOf(branch, writer)
+                        : isPromoted(branch.getType(), writer.getType()))
+                .toList();
+        if (candidates.isEmpty()) {
+            findings.add(
+                    path,
+                    "MISSING_UNION_BRANCH",
+                    findings.writer() + " can write the type " + describe(writer) + ", which the union of "
+                            + findings.reader() + " lacks",
+                    findings.either("add " + describe(writer) + " to the union", "do not add " + describe(writer)));
+        } else if (candidates.stream()
+                .skip(1)
+                .noneMatch(other -> findings.passes(() -> compare(other, writer, path)))) {
+            compare(candidates.getFirst(), writer, path);
+        }
+    }
+
+    private void sameType(Schema reader, Schema writer, FieldPath path) {
+        if (isNamed(reader) && !hasNameOf(reader, writer)) {
+            findings.add(
+                    path,
+                    "NAME_MISMATCH",
+                    "the type is named " + reader.getFullName() + " in " + findings.reader() + ", and "
+                            + writer.getFullName() + " in " + findings.writer(),
+                    findings.either(
+                            "keep the name, or add \"aliases\": [\"" + writer.getFullName() + "\"] to the type",
+                            "keep the name " + reader.getName()));
+        }
+        switch (reader.getType()) {
+            case ARRAY -> compare(reader.getElementType(), writer.getElementType(), path.anyItem());
+            case MAP -> compare(reader.getValueType(), writer.getValueType(), path.field("*"));
+            case FIXED -> size(reader, writer, path);
+            case ENUM -> findings.once(new Pair(reader, writer), () -> symbols(reader, writer, path));
+            case RECORD ->
+                findings.once(
+                        new Pair(reader, writer),
+                        () -> reader.getFields().forEach(field -> field(field, writer, path.field(field.name()))));
+            default -> {}
+        }
+    }
+
+    private void size(Schema reader, Schema writer, FieldPath path) {
+        if (reader.getFixedSize() != writer.getFixedSize()) {
+            findings.add(
+                    path,
+                    "FIXED_SIZE_MISMATCH",
+                    "the size is " + reader.getFixedSize() + " in " + findings.reader() + ", and "
+                            + writer.getFixedSize() + " in " + findings.writer(),
+                    "keep the size " + findings.either(writer, reader).getFixedSize());
+        }
+    }
+
+    private void symbols(Schema reader, Schema writer, FieldPath path) {
+        findings.step(writer.getEnumSymbols().size());
+        List<String> missing = writer.getEnumSymbols().stream()
+                .filter(symbol -> !reader.hasEnumSymbol(symbol))
+                .toList();
+        if (!missing.isEmpty() && reader.getEnumDefault() == null) {
+            findings.add(
+                    path,
+                    "MISSING_ENUM_SYMBOLS",
+                    "the enum " + reader.getName() + " of " + findings.reader() + " lacks " + Words.list(missing)
+                            + ", which " + findings.writer() + " can write",
+                    findings.either(
+                            "keep the symbols, or give the enum a \"default\"",
+                            "add symbols only after a version that gives the enum a \"default\""));
+        }
+    }
+
+    private void field(Field field, Schema writer, FieldPath path) {
+        findings.step(1L + field.aliases().size());
+        List<Field> written = Stream.concat(Stream.of(field.name()), field.aliases().stream())
+                .distinct()
+                .map(writer::getField)
+                .filter(Objects::nonNull)
+                .toList();
+        if (written.size() == 1) {
+            compare(field.schema(), written.getFirst().schema(), path);
+        } else if (written.size() > 1) {
+            findings.add(
+                    path,
+                    "AMBIGUOUS_ALIAS",
+                    "the field's name and aliases in " + findings.reader() + " match several fields of "
+                            + findings.writer() + ": "
+                            + Words.list(written.stream().map(Field::name).toList()),
+                    findings.either("remove the alias", "keep only one of these fields"));
+        } else if (!field.hasDefaultValue()) {
+            findings.add(
+                    path,
+                    "READER_FIELD_MISSING_DEFAULT_VALUE",
+                    "the field has no default in " + findings.reader() + ", and is missing in " + findings.writer(),
+                    findings.either(
+                            "give the field a \"default\", or name its earlier name in \"aliases\"",
+                            "keep the field, or remove it after a version that gives it a \"default\""));
+        }
+    }
+
+    /** The namespace does not matter, except in an alias. */
+    private boolean hasNameOf(Schema reader, Schema writer) {
+        if (reader.getName().equals(writer.getName())) {
+            return true;
+        }
+        var aliases = reader.getAliases();
+        findings.step(aliases.size());
+        return aliases.contains(writer.getFullName());
+    }
+
+    private static boolean isPromoted(Schema.Type reader, Schema.Type writer) {
+        return switch (reader) {
+            case LONG -> writer == Schema.Type.INT;
+            case FLOAT -> writer == Schema.Type.INT || writer == Schema.Type.LONG;
+            case DOUBLE -> writer == Schema.Type.INT || writer == Schema.Type.LONG || writer == Schema.Type.FLOAT;
+            case BYTES -> writer == Schema.Type.STRING;
+            case STRING -> writer == Schema.Type.BYTES;
+            default -> false;
+        };
+    }
+
+    private static boolean isNamed(Schema type) {
+        return type.getType() == Schema.Type.RECORD
+                || type.getType() == Schema.Type.ENUM
+                || type.getType() == Schema.Type.FIXED;
+    }
+
+    private static String describe(Schema type) {
+        return isNamed(type) ? type.getType().getName() + " " + type.getFullName() : type.getName();
+    }
+
+    /** Compares by identity, as {@link Schema#equals} walks the whole type. */
+    private record Pair(Schema reader, Schema writer) {
+        @Override
+        @SuppressWarnings("ReferenceEquality")
+        public boolean equals(Object other) {
+            return other instanceof Pair pair && pair.reader == reader && pair.writer == writer;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * System.identityHashCode(reader) + System.identityHashCode(writer);
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.gokafka.schema.formats.avro;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gokafka.api.schema.SchemaException;
+import io.gokafka.schema.formats.common.JsonReader;
+import io.gokafka.schema.formats.common.Parsing;
+import io.gokafka.schema.formats.common.Words;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Finds the mistakes in an Avro schema before the library does, whose messages have no line and column. */
+final class AvroSyntax {
+    private static final Set<String> PRIMITIVES =
+            Set.of("null", "boolean", "int", "long", "float", "double", "bytes", "string");
+    private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{Nd}_]*");
+
+    /** Avro before 1.12 did not check namespaces, so schemas with hyphens in them are in use. */
+    private static final Pattern NAMESPACE = Pattern.compile("[\\p{L}\\p{Nd}_.-]*");
+
+    private final String text;
+    private final Set<String> defined;
+    private final List<String> path = new ArrayList<>();
+
+    /** A type may be used before its definition, so the second pass checks the uses. */
+    private boolean checksUses;
+
+    private AvroSyntax(String text, Set<String> defined) {
+        this.text = text;
+        this.defined = defined;
+    }
+
+    /**
+     * Checks one text.
+     *
+     * @param defined the full names of the referenced types; gets the names that this text defines
+     */
+    static void check(String text, JsonNode tree, Set<String> defined) {
+        AvroSyntax syntax = new AvroSyntax(text, defined);
+        syntax.type(tree, "");
+        syntax.checksUses = true;
+        syntax.type(tree, "");
+    }
+
+    /** Returns the name by which a union tells the type from its other branches. */
+    private String type(JsonNode type, String namespace) {
+        if (type.isTextual()) {
+            return use(type.textValue(), namespace);
+        }
+        if (type.isArray()) {
+            union(type, namespace);
+            return "union";
+        }
+        if (!type.isObject()) {
+            throw invalid("a type is a name, an object or an array, not " + Words.describe(type));
+        }
+        String kind = attribute(type, "type", JsonNode::isTextual, "a string").textValue();
+        switch (kind) {
+            case "record", "error", "enum", "fixed" -> {
+                return definition(type, kind, namespace);
+            }
+            case "array" -> nested(type, "items", namespace);
+            case "map" -> nested(type, "values", namespace);
+            default -> {
+                return nested(type, "type", namespace);
+            }
+        }
+        return kind;
+    }
+
+    private String nested(JsonNode parent, String key, String namespace) {
+        JsonNode type = attribute(parent, key, value -> true, "a type");
+        path.add(key);
+        String name = type(type, namespace);
+        path.removeLast();
+        return name;
+    }
+
+    private String use(String name, String namespace) {
+        if (PRIMITIVES.contains(name) || !checksUses) {
+            return name;
+        }
+        String full = fullName(name, namespace);
+        if (!defined.contains(full) && !defined.contains(name)) {
+            throw invalid("the type '" + Words.clip(name)
+                    + "' is not defined: use a primitive type, define the type, or add a reference to its schema");
+        }
+        return defined.contains(full) ? full : name;
+    }
+
+    private void union(JsonNode branches, String namespace) {
+        Set<String> names = new HashSet<>();
+        for (int i = 0; i < branches.size(); i++) {
+            path.add(Integer.toString(i));
+            if (branches.get(i).isArray()) {
+                throw invalid("a union cannot be a branch of a union");
+            }
+            String name = type(branches.get(i), namespace);
+            if (checksUses && !names.add(name)) {
+                throw invalid("the union has the type " + Words.clip(name) + " twice");
+            }
+            path.removeLast();
+        }
+    }
+
+    private String definition(JsonNode type, String kind, String outerNamespace) {
+        String name = attribute(type, "name", JsonNode::isTextual, "a string").textValue();
+        JsonNode ownNamespace = type.path("namespace");
+        String full = fullName(name, ownNamespace.isTextual() ? ownNamespace.textValue() : outerNamespace);
+        int dot = full.lastIndexOf('.');
+        String namespace = full.substring(0, Math.max(0, dot));
+        path.add("name");
+        checkName(full.substring(dot + 1));
+        if (full.length() > Parsing.MAX_NAME_LENGTH
+                || !NAMESPACE.matcher(namespace).matches()) {
+            throw invalid("the namespace '" + Words.clip(namespace) + "' is not allowed: use letters, digits, '_' and"
+                    + " '.', and at most " + Parsing.MAX_NAME_LENGTH + " characters with the name");
+        }
+        // The library accepts an enum or a fixed type again if both definitions are equal.
+        if (!checksUses && !defined.add(full) && !kind.equals("enum") && !kind.equals("fixed")) {
+            throw invalid("the type " + full + " is defined twice: use its name the second time");
+        }
+        path.removeLast();
+        switch (kind) {
+            case "enum" -> symbols(type);
+            case "fixed" -> attribute(type, "size", size -> size.isInt() && size.intValue() >= 0, "a number from 0");
+            default -> fields(attribute(type, "fields", JsonNode::isArray, "an array"), namespace);
+        }
+        return full;
+    }
+
+    private void fields(JsonNode fields, String namespace) {
+        Set<String> names = new HashSet<>();
+        path.add("fields");
+        for (int i = 0; i < fields.size(); i++) {
+            path.add(Integer.toString(i));
+            JsonNode name = attribute(fields.get(i), "name", JsonNode::isTextual, "a string");
+            checkUnique(name.textValue(), names, "field");
+            nested(fields.get(i), "type", namespace);
+            path.removeLast();
+        }
+        path.removeLast();
+    }
+
+    private void symbols(JsonNode type) {
+        JsonNode symbols = attribute(type, "symbols", JsonNode::isArray, "an array");
+        Set<String> names = new HashSet<>();
+        path.add("symbols");
+        for (int i = 0; i < symbols.size(); i++) {
+            path.add(Integer.toString(i));
+            if (!symbols.get(i).isTextual()) {
+                throw invalid("a symbol is a string, not " + Words.describe(symbols.get(i)));
+            }
+            checkUnique(symbols.get(i).textValue(), names, "symbol");
+            path.removeLast();
+        }
+        path.removeLast();
+        if (type.path("default").isTextual()) {
+            attribute(type, "default", symbol -> names.contains(symbol.textValue()), "one of the symbols");
+        }
+    }
+
+    private void checkUnique(String name, Set<String> names, String what) {
+        checkName(name);
+        if (!names.add(name)) {
+            throw invalid("the " + what + " '" + Words.clip(name) + "' occurs twice");
+        }
+    }
+
+    private void checkName(String name) {
+        if (name.length() > Parsing.MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
+            throw invalid("the name '" + Words.clip(name) + "' is not allowed: use at most " + Parsing.MAX_NAME_LENGTH
+                    + " letters, digits and '_', and begin with no digit");
+        }
+    }
+
+    private JsonNode attribute(JsonNode parent, String key, Predicate<JsonNode> isValid, String expected) {
+        JsonNode value = parent.get(key);
+        if (value == null) {
+            throw invalid("the attribute \"" + key + "\" is missing");
+        }
+        if (!isValid.test(value)) {
+            path.add(key);
+            throw invalid("\"" + key + "\" must be " + expected + ", not " + Words.describe(value));
+        }
+        return value;
+    }
+
+    private static String fullName(String name, String namespace) {
+        if (name.lastIndexOf('.') == 0) {
+            return name.substring(1);
+        }
+        return name.contains(".") || namespace.isEmpty() ? name : namespace + "." + name;
+    }
+
+    private SchemaException invalid(String problem) {
+        return JsonReader.invalidAt(text, path, problem);
+    }
+}

@@ -1,0 +1,50 @@
+package io.gokafka.schema.formats.common;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/** Puts parts of a schema or a record into a message. The input may be huge, and the message stays short. */
+public final class Words {
+    private static final int LONGEST_NAME = 100;
+    private static final int LONGEST_MESSAGE = 400;
+    private static final int MOST_LISTED = 12;
+
+    private Words() {}
+
+    /** The beginning of a name or a value, without control characters. */
+    public static String clip(String text) {
+        return clip(text, LONGEST_NAME);
+    }
+
+    private static String clip(String text, int length) {
+        StringBuilder clipped = new StringBuilder();
+        text.codePoints().limit(length).forEach(c -> clipped.appendCodePoint(Character.isISOControl(c) ? ' ' : c));
+        return clipped.length() < text.length() ? clipped + "..." : clipped.toString();
+    }
+
+    /** The beginning of a library's message. */
+    public static String clipMessage(String message) {
+        return clip(message, LONGEST_MESSAGE);
+    }
+
+    /** The beginning of the message of a library's exception. */
+    public static String reason(Throwable failure) {
+        String message = failure.getMessage();
+        return message == null ? failure.getClass().getSimpleName() : clipMessage(message);
+    }
+
+    /** The first names, with commas. */
+    public static String list(Collection<String> names) {
+        String first = names.stream().limit(MOST_LISTED).map(Words::clip).collect(Collectors.joining(", "));
+        return names.size() > MOST_LISTED ? first + " and " + (names.size() - MOST_LISTED) + " more" : first;
+    }
+
+    /** A scalar as JSON, or the kind of a container. */
+    public static String describe(JsonNode value) {
+        if (value.isContainerNode()) {
+            return value.isArray() ? "an array" : "an object";
+        }
+        return value.isTextual() ? '"' + clip(value.textValue()) + '"' : clip(value.asText());
+    }
+}

@@ -1,0 +1,123 @@
+package io.gokafka.schema.formats.avro;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.schema.ParsedSchema;
+import io.gokafka.api.schema.ReferencedSchema;
+import io.gokafka.api.schema.SchemaException;
+import io.gokafka.api.schema.SchemaFormat;
+import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.tck.schema.SchemaFormatContract;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class AvroFormatTest extends SchemaFormatContract {
+    private static final String ORDER = """
+            {"type": "record", "name": "Order", "namespace": "shop", "fields": [
+              {"name": "id", "type": "long"},
+              {"name": "note", "type": ["null", "string"], "default": null},
+              {"name": "tags", "type": {"type": "array", "items": {"type": "enum", "name": "Tag", "symbols": ["A", "B"]}}}
+            ]}""";
+    private static final ReferencedSchema CUSTOMER = new ReferencedSchema(
+            "crm.Customer", json("{'type':'record','name':'crm.Customer','fields':[{'name':'name','type':'string'}]}"));
+
+    /** JSON from a text with single quotes. */
+    static String json(String text) {
+        return text.replace('\'', '"');
+    }
+
+    static ParsedSchema avro(String text, ReferencedSchema... references) {
+        return new AvroFormat().parse(json(text), List.of(references));
+    }
+
+    static String record(String fields) {
+        return "{'type':'record','name':'R','fields':[" + fields + "]}";
+    }
+
+    @Override
+    protected SchemaFormat format() {
+        return SchemaFormats.onClassPath().get(SchemaFormat.AVRO);
+    }
+
+    @Override
+    protected Samples samples() {
+        return new Samples(
+                ORDER,
+                ORDER.replace("\"B\"", "\"B\", \"C\""),
+                ORDER.replace("long", "string"),
+                "id",
+                json("{'id':9007199254740993,'note':'née','tags':['B','A']}"),
+                json("{'id':true,'tags':[]}"),
+                json(record("{'name':'customer','type':'crm.Customer'}")),
+                CUSTOMER);
+    }
+
+    @Test
+    void primitiveHasOneSpelling() {
+        assertEquals("\"string\"", avro("{'type': 'string'}").text());
+    }
+
+    @Test
+    void defaultsAndDocsArePartOfTheIdentity() {
+        String plain = avro(record("{'name':'a','type':'int'}")).identity();
+        assertEquals(plain, avro(record("{'type':{'type':'int'},'name':'a'}")).identity());
+        assertNotEquals(
+                plain, avro(record("{'name':'a','type':'int','default':1}")).identity());
+        assertNotEquals(
+                plain, avro(record("{'name':'a','type':'int','doc':'x'}")).identity());
+    }
+
+    @Test
+    void normalizingSortsProperties() {
+        ParsedSchema one = avro(record("{'name':'a','type':'int','x':1,'y':2}"));
+        ParsedSchema other = avro(record("{'name':'a','type':'int','y':2,'x':1}"));
+        assertNotEquals(one.identity(), other.identity());
+        assertEquals(one.normalized().identity(), other.normalized().identity());
+    }
+
+    @Test
+    void referencesOfReferencesAreResolvedAndStayNames() {
+        var invoice = new ReferencedSchema(
+                "Invoice", json("{'type':'record','name':'Invoice','fields':[{'name':'to','type':'crm.Customer'}]}"));
+        ParsedSchema events = avro("['Invoice', 'crm.Customer']", CUSTOMER, invoice);
+        assertEquals(json("['Invoice','crm.Customer']"), events.text());
+        byte[] payload = events.encode(json("{'to':{'name':'Ada'}}"), Optional.empty());
+        assertEquals(
+                json("{'Invoice':{'to':{'name':'Ada'}}}"),
+                events.decode(payload).json());
+    }
+
+    @Test
+    void mistakeHasItsPlace() {
+        refused("line 2, column 20: the type 'strng' is not defined", record("\n{'name':'a','type':'strng'}"));
+        refused("line 2, column 1: the attribute \"type\" is missing", record("\n{'name':'a'}"));
+        refused("line 2, column 1: the field 'a' occurs twice", record("{'name':'a','type':'int'},\n{'name':'a'}"));
+        refused("line 2, column 1: the name 'a-b' is not allowed", record("\n{'name':'a-b','type':'int'}"));
+        refused("line 1, column 8: the union has the type int twice", "['int',{'type':'int'}]");
+        refused("line 1, column 35: \"size\" must be a number from 0", "{'type':'fixed','name':'F','size':-1}");
+        refused("line 1, column 7: Unexpected end-of-input", "['int'");
+    }
+
+    private static void refused(String expected, String text) {
+        String message = String.valueOf(assertThrows(SchemaException.InvalidSchema.class, () -> avro(text))
+                .getMessage());
+        assertTrue(message.startsWith(expected) && !message.contains("Source"), message);
+    }
+
+    @Test
+    void schemasThatOtherRegistriesHoldAreAccepted() {
+        String text =
+                "{'type':'record','name':'R','namespace':'my-db.t','fields':[{'name':'a','type':'int','default':null}]}";
+        assertEquals(json(text), avro(text).text());
+    }
+
+    @Test
+    void depthIsBounded() {
+        String deep = "{'type':'array','items':".repeat(5_000) + "'int'" + "}".repeat(5_000);
+        assertThrows(SchemaException.LimitExceeded.class, () -> avro(deep));
+    }
+}
