@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -172,6 +173,35 @@ final class LinkRequestsTest {
             assertContains(
                     "further here than at the source, and keep their own offsets: readers", awaitPromoted(cluster));
             assertEquals(List.of(1L), committed(cluster));
+        }
+    }
+
+    @Test
+    void anOffsetGoesBackWithTheSourcesAfterACommitThatSeemedToFail() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            InMemorySource source = link(cluster);
+            TopicPartition second = new TopicPartition(TOPIC, 1);
+            source.growTo(TOPIC, 2);
+            source.append(FIRST, TestBatches.plain("b"));
+            source.commit("readers", FIRST, CommittedOffset.of(0));
+            awaitEnd(cluster, 2);
+            Await.until(
+                    "both partitions are led", () -> topic(cluster).partitions().size() == 2);
+            Await.until("the offset is copied", () -> committed(cluster).equals(List.of(0L)));
+            source.fail(new SourceException.NoAnswer("both commits come at once"));
+            source.commit("readers", second, new CommittedOffset(0, "x".repeat(CommittedOffset.MAX_METADATA + 1), 0));
+            source.commit("readers", FIRST, CommittedOffset.of(2));
+            source.heal();
+            Await.until(
+                    "the commit fails",
+                    () -> link(cluster, LINK).summary().attention().toString().contains("group 'readers'"));
+            // As a commit that has timed out, and is stored later.
+            cluster.ask(new CommitOffsets("readers", Optional.empty(), Map.of(FIRST, CommittedOffset.of(2))));
+
+            source.commit("readers", FIRST, CommittedOffset.of(1));
+            source.commit("readers", second, CommittedOffset.of(0));
+            Await.until(
+                    "the offset goes back", () -> Set.copyOf(committed(cluster)).equals(Set.of(0L, 1L)));
         }
     }
 

@@ -181,6 +181,9 @@ final class OffsetCopier {
             }
         });
         if (!changed.isEmpty()) {
+            // A commit that fails may be stored all the same. The source may then go back from these offsets.
+            source.forEach((partition, offset) ->
+                    before.computeIfPresent(partition, (_, old) -> Math.max(old, offset.offset())));
             commit(round, coordinator, group.id(), changed);
         }
         source.forEach((partition, offset) -> before.put(partition, offset.offset()));
