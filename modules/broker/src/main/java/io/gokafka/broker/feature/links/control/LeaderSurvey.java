@@ -6,13 +6,17 @@ import io.gokafka.api.request.CopyStatus;
 import io.gokafka.api.request.DescribeCopies;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.CopyState;
 import io.gokafka.broker.metadata.LinksImage;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the leaders of the copies' partitions how far they are. Remembers the source's last known ends, which a new leader cannot learn from a
@@ -65,8 +69,15 @@ final class LeaderSurvey {
 
     private CopyStatus withSourceEnd(ClusterImage.PartitionKey key, CopyStatus status) {
         status.sourceEnd().ifPresent(end -> sourceEnds.put(key, end));
-        Long known = sourceEnds.get(key);
-        return status.sourceEnd().isPresent() || known == null
+        return withKnownEnd(
+                status,
+                sourceEnds.get(key),
+                cluster.image().links().copy(key.topic()).map(CopySet::state));
+    }
+
+    /** A promotion that is not forced waits until the present leader has itself checked the source, so that promotion gets no remembered end. */
+    static CopyStatus withKnownEnd(CopyStatus status, @Nullable Long known, Optional<CopyState> state) {
+        return status.sourceEnd().isPresent() || known == null || state.equals(Optional.of(CopyState.CATCHING_UP))
                 ? status
                 : new CopyStatus(
                         status.topicId(),

@@ -17,6 +17,7 @@ import io.gokafka.api.source.SourceAccess;
 import io.gokafka.api.source.SourceLogs;
 import io.gokafka.api.source.SourceTopics;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.CopyState;
 import io.gokafka.broker.metadata.SecurityImage;
 import io.gokafka.tck.source.InMemorySource;
 import java.util.List;
@@ -68,6 +69,19 @@ final class LinkPoliciesTest {
                 .isPresent());
         assertTrue(PromotionRules.obstacle(new Copy(copy(false).record(), 1, List.of()), bounds(ID, 10, 10))
                 .isPresent());
+    }
+
+    @Test
+    void aRememberedEndDoesNotStandInForANewLeadersLookAtTheSource() {
+        OptionalLong none = OptionalLong.empty();
+        CopyStatus fresh = new CopyStatus(ID, 0, CopyStatus.State.COPYING, 10, none, false, 0, "", none);
+        CopyStatus surveyed = LeaderSurvey.withKnownEnd(fresh, 10L, Optional.of(CopyState.CATCHING_UP));
+        assertTrue(PromotionRules.obstacle(new Copy(copy(false).record(), 1, List.of(surveyed)), bounds(ID, 10, 10))
+                .isPresent());
+        assertEquals(
+                OptionalLong.of(12),
+                LeaderSurvey.withKnownEnd(fresh, 12L, Optional.of(CopyState.SEALING))
+                        .sourceEnd());
     }
 
     @Test
