@@ -1,0 +1,141 @@
+package io.gokafka.schema.formats.protobuf;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.JsonFormat;
+import io.gokafka.api.schema.Incompatibility;
+import io.gokafka.api.schema.ParsedSchema;
+import io.gokafka.api.schema.ReferencedSchema;
+import io.gokafka.api.schema.SchemaFormat;
+import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.schema.formats.common.ByteInput;
+import io.gokafka.schema.formats.common.ByteOutput;
+import io.gokafka.schema.formats.common.Digest;
+import io.gokafka.schema.formats.common.Findings;
+import io.gokafka.schema.formats.common.JsonReader;
+import io.gokafka.schema.formats.common.Parsing;
+import io.gokafka.schema.formats.common.Records;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/** A parsed Protobuf schema. The identity is that of the printed descriptor, so the text and the serialized form have the same one. */
+final class ProtobufSchema implements ParsedSchema {
+    /** The file's name in the serialized form, as in Confluent's registry. */
+    private static final String FILE_NAME = "default";
+
+    private final FileDescriptor file;
+    private final String text;
+    private final Imports imports;
+
+    /** The types that an {@code Any} may hold. */
+    private final JsonFormat.TypeRegistry types;
+
+    private ProtobufSchema(FileDescriptor file, String text, Imports imports) {
+        this.file = file;
+        this.text = text;
+        this.imports = imports;
+        this.types = Imports.typesFor(file);
+    }
+
+    static ProtobufSchema parse(String source, List<ReferencedSchema> references) {
+        Imports imports = new Imports();
+        for (ReferencedSchema reference : references) {
+            Parsing.inReference(reference.name(), () -> imports.add(reference));
+        }
+        String text = textOf(source, FILE_NAME, imports);
+        SchemaLimits.checkSize(text, references);
+        return fromText(text, imports);
+    }
+
+    private static ProtobufSchema fromText(String text, Imports imports) {
+        return new ProtobufSchema(Linker.link(FileParser.parse(text), FILE_NAME, imports), text, imports);
+    }
+
+    /** A text stays as it is, with its comments. A serialized descriptor is printed. */
+    static String textOf(String source, String fileName, Imports imports) {
+        return descriptor(source)
+                .map(proto -> ProtoPrinter.print(Linker.link(ParsedFile.of(proto), fileName, imports), false))
+                .orElse(source);
+    }
+
+    /** Each statement of a text has a semicolon or a brace, and so is not Base64. */
+    private static Optional<FileDescriptorProto> descriptor(String source) {
+        try {
+            FileDescriptorProto proto =
+                    FileDescriptorProto.parseFrom(Base64.getDecoder().decode(source.strip()));
+            return proto.getAllFields().isEmpty() ? Optional.empty() : Optional.of(proto);
+        } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public String format() {
+        return SchemaFormat.PROTOBUF;
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public String displayText() {
+        return text.strip().contains("\n") ? text : ProtoPrinter.print(file, false);
+    }
+
+    @Override
+    public String identity() {
+        return Digest.of(ProtoPrinter.print(file, false));
+    }
+
+    @Override
+    public ParsedSchema normalized() {
+        String sorted = ProtoPrinter.print(file, true);
+        SchemaLimits.checkSize(sorted, List.of());
+        return Parsing.guarded(() -> fromText(sorted, imports));
+    }
+
+    @Override
+    public Optional<String> serializedText() {
+        return Optional.of(Base64.getEncoder().encodeToString(file.toProto().toByteArray()));
+    }
+
+    @Override
+    public List<Incompatibility> compareWith(ParsedSchema earlier, Direction direction) {
+        if (!(earlier instanceof ProtobufSchema other)) {
+            return List.of(Incompatibility.otherFormat(this, earlier));
+        }
+        return Findings.of(
+                direction,
+                findings -> new ProtobufComparison(
+                                findings, findings.either(file, other.file), findings.either(other.file, file))
+                        .compare());
+    }
+
+    @Override
+    public List<String> messageNames() {
+        return Messages.all(file).stream().map(Descriptor::getFullName).toList();
+    }
+
+    @Override
+    public byte[] encode(String json, Optional<String> message) {
+        Descriptor type = Messages.named(file, message);
+        ByteOutput out = new ByteOutput();
+        Messages.writeIndexes(type, out);
+        out.raw(ProtobufEncoder.encode(type, JsonReader.record(json), types));
+        return out.toArray();
+    }
+
+    @Override
+    public Decoded decode(byte[] payload) {
+        Records.checkLength(payload.length);
+        ByteBuffer bytes = ByteBuffer.wrap(payload);
+        Descriptor type = Messages.readIndexes(file, new ByteInput(bytes));
+        return new Decoded(ProtobufDecoder.decode(type, bytes, types), Optional.of(type.getFullName()));
+    }
+}
