@@ -15,11 +15,19 @@ public final class TopicNames {
     private static final Set<String> INTERNAL =
             Set.of(CONSUMER_OFFSETS, "__transaction_state", "__share_group_state", "__cluster", "__cluster_metadata");
 
+    /** Earlier versions let clients create topics of these names. */
+    private static final Set<String> RESERVED_LATER = Set.of("__schemas");
+
     private TopicNames() {}
 
     /** Topics that brokers keep for themselves; clients may read but not write or delete them. */
     public static boolean isInternal(String name) {
-        return INTERNAL.contains(name);
+        return INTERNAL.contains(name) || RESERVED_LATER.contains(name);
+    }
+
+    /** Whether an internal name may belong to an ordinary topic, which a client has created with an earlier version. */
+    public static boolean wasReservedLater(String name) {
+        return RESERVED_LATER.contains(name);
     }
 
     /** What is wrong with a name, as a sentence for people; empty when it is allowed. */

@@ -59,7 +59,7 @@ final class LayersTest {
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\\n])*+\"|'\\\\?.'|//[^\\n]*|/\\*.*?\\*/");
     private static final Pattern USE = Pattern.compile("\\b(io\\.gokafka(?:\\.[a-z]\\w*)*)\\.[A-Z*]");
     private static final Pattern TOPIC_OF_FEATURE =
-            Pattern.compile("CONSUMER_OFFSETS|__consumer_offsets|__transaction_state|__share_group_state");
+            Pattern.compile("CONSUMER_OFFSETS|__consumer_offsets|__transaction_state|__share_group_state|__schemas");
 
     /** A source file; {@code code} is its text without comments. */
     private record Source(String module, String inPackage, String file, String code) {

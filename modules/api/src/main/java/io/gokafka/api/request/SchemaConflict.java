@@ -17,6 +17,6 @@ public record SchemaConflict(int version, boolean backward, String place, String
                         ? "the new schema cannot read the data of version " + version
                         : "version " + version + " cannot read the data of the new schema")
                 + (place.isEmpty() ? "" : ", at " + place) + ": " + message + " [" + rule + "]"
-                + (remedy.isEmpty() ? "" : "; " + remedy);
+                + (remedy.isEmpty() ? "" : ". To be compatible, " + remedy) + ".";
     }
 }

@@ -39,6 +39,11 @@ public interface BrokerFeature {
         /** Adds the feature's parts. Called once, before any partition is open and any request is served. Starts no thread. */
         void install(FeatureContext context);
 
+        /** The feature's own HTTP ports. Called once, before {@link #install}. */
+        default List<HttpPort> ports() {
+            return List.of();
+        }
+
         /** Sees all requests that the transports receive. A wrapper is on the path of every record. */
         default Requests watch(Requests requests) {
             return requests;

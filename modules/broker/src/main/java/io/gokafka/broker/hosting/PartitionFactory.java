@@ -1,7 +1,6 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.LogId;
-import io.gokafka.api.TopicNames;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.request.ReportLeaders;
@@ -53,7 +52,7 @@ public final class PartitionFactory {
         TopicConfig config = configOf(topic);
         TopicPartition name = new TopicPartition(topic.name(), number);
         LogId id = ClusterImage.logId(topic, number);
-        HostedPartition partition = TopicNames.isInternal(topic.name())
+        HostedPartition partition = topic.isInternal()
                 ? internalTopics.require(topic.name()).opener().open(name, id, storage, config.log())
                 : isCopy
                         ? Partition.createCopy(name, id, storage, config, services)

@@ -24,13 +24,14 @@ import org.eclipse.jetty.server.ServerConnector;
 final class GuardedConnector extends ServerConnector {
     private static final Duration SWEEP = Duration.ofSeconds(1);
 
-    private final PortLimits limits = HttpLimits.ofPort();
+    private final PortLimits limits;
     private final PortGuard guard;
     private final Map<SocketChannel, ClientConnection> open = new ConcurrentHashMap<>();
     private final AtomicInteger loggedIn = new AtomicInteger();
 
-    GuardedConnector(Server server, Security security, ConnectionFactory... protocols) {
+    GuardedConnector(Server server, PortLimits limits, Security security, ConnectionFactory... protocols) {
         super(server, 1, 1, protocols);
+        this.limits = limits;
         // Health probes share their address with other clients, so no limit by address applies.
         guard = new PortGuard(limits, security, AddressLimit.NONE, System::nanoTime);
         setIdleTimeout(0); // a byte now and then would reset it; ClientConnection has deadlines instead

@@ -9,6 +9,11 @@ import java.util.Optional;
  * and its message as plain text. The server logs any other exception, and answers it with 500.
  */
 public interface HttpHandler {
+    /** The setting that has the port's address, for messages. */
+    default String setting() {
+        return HttpLimits.SETTING;
+    }
+
     /**
      * Answers a health probe; empty for any other request. Runs on a thread that serves all connections, so it must not wait, compute for
      * long, or read the body.

@@ -6,6 +6,9 @@ import java.time.Duration;
 
 /** The bounds of the HTTP port. {@link PortLimits} has those that all ports share. */
 final class HttpLimits {
+    /** The setting of the port that every broker has. */
+    static final String SETTING = "http-addr";
+
     /** A request's first line and headers: the largest token, and 16 KiB for the rest. */
     static final int MAX_HEAD_BYTES = PortLimits.TOKEN_BYTES + (16 << 10);
 
@@ -41,7 +44,7 @@ final class HttpLimits {
     private HttpLimits() {}
 
     /** Fewer connections where the process may open few files, which its logs need. */
-    static PortLimits ofPort() {
-        return PortLimits.forClients("http-addr", FileDescriptors.share(MAX_CONNECTIONS, 8, 8));
+    static PortLimits ofPort(String setting) {
+        return PortLimits.forClients(setting, FileDescriptors.share(MAX_CONNECTIONS, 8, 8));
     }
 }

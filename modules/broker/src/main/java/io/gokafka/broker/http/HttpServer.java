@@ -5,7 +5,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.security.Security;
 
 /**
- * The server at {@code http-addr}: HTTP/1.1 with keep-alive and chunked bodies, plain and over TLS on one port.
+ * The server at {@code http-addr}, or at a feature's own port: HTTP/1.1 with keep-alive and chunked bodies, plain and over TLS on one port.
  *
  * <p><b>Lifecycle.</b> From {@link #start} to {@link #close}. <b>Threading.</b> Safe for use by several threads. <b>Limits.</b> See
  * {@link HttpLimits}.

@@ -57,12 +57,13 @@ final class JettyServer implements HttpServer {
 
     /** See {@link HttpServer#start}. */
     static HttpServer listen(HostPort address, HttpHandler handler, Security security) {
-        ServerSocketChannel socket = bind(address);
+        ServerSocketChannel socket = bind(address, handler.setting());
         Server server = new Server(threads(), new ScheduledExecutorScheduler("http-timer", true), buffers());
         Dispatcher dispatcher = new Dispatcher(handler);
         server.setHandler(dispatcher);
         server.setErrorHandler(new Refusals(handler));
-        GuardedConnector connector = new GuardedConnector(server, security, protocols(security));
+        GuardedConnector connector =
+                new GuardedConnector(server, HttpLimits.ofPort(handler.setting()), security, protocols(security));
         server.addConnector(connector);
         JettyServer started = new JettyServer(
                 server, dispatcher, new HostPort(address.host(), socket.socket().getLocalPort()));
@@ -124,20 +125,20 @@ final class JettyServer implements HttpServer {
         return http;
     }
 
-    private static ServerSocketChannel bind(HostPort address) {
+    private static ServerSocketChannel bind(HostPort address, String setting) {
         InetSocketAddress socketAddress = address.toSocketAddress();
         if (socketAddress.isUnresolved()) {
-            throw new ConfigException("cannot listen on http-addr " + address + ": the host '" + address.host()
+            throw new ConfigException("cannot listen on " + setting + " " + address + ": the host '" + address.host()
                     + "' is unknown; give an address of this machine, as 127.0.0.1:8080");
         }
         try {
             return bound(socketAddress);
         } catch (BindException e) {
-            throw new ConfigException("cannot listen on http-addr " + address + ": " + e.getMessage()
+            throw new ConfigException("cannot listen on " + setting + " " + address + ": " + e.getMessage()
                     + "; stop the process that uses the port, or choose another address of this machine with"
-                    + " --http-addr");
+                    + " " + (setting.equals(HttpLimits.SETTING) ? "--http-addr" : "the setting " + setting));
         } catch (IOException e) {
-            throw new ConfigException("cannot listen on http-addr " + address + ": " + e);
+            throw new ConfigException("cannot listen on " + setting + " " + address + ": " + e);
         }
     }
 

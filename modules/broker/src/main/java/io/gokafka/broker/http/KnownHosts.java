@@ -1,5 +1,6 @@
 package io.gokafka.broker.http;
 
+import io.gokafka.api.HostPort;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
@@ -32,12 +33,18 @@ public final class KnownHosts {
 
     /** The broker's own names, and those of {@code console-hosts}. */
     public static KnownHosts of(Settings settings) {
+        return of(settings, BrokerConfig.from(settings).listeners().http());
+    }
+
+    /** The same for a port at another address. */
+    public static KnownHosts of(Settings settings, HostPort address) {
         BrokerConfig.Listeners listeners = BrokerConfig.from(settings).listeners();
         KnownHosts hosts = new KnownHosts(
                 List.of(
+                        address.host(),
                         listeners.http().host(),
                         listeners.httpAdvertised(listeners.http()).host()),
-                listeners.http().isLoopback());
+                address.isLoopback());
         hosts.names.addAll(settings.get(MonitoringKeys.CONSOLE_HOSTS));
         return hosts;
     }

@@ -10,6 +10,7 @@ import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Security;
+import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
@@ -27,6 +28,8 @@ import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.FoundersFile;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.HttpPort;
+import io.gokafka.broker.http.HttpHandler;
 import io.gokafka.broker.http.HttpServer;
 import io.gokafka.broker.http.KnownHosts;
 import io.gokafka.broker.http.StatusHandler;
@@ -160,13 +163,26 @@ public final class BrokerStartup {
         }
         started.forEach(transport -> transport.offerForeignConnectionsTo(
                 connection -> started.stream().anyMatch(other -> other.adopt(connection))));
+        HostPort httpAdvertised = config.listeners().httpAdvertised(http.boundAddress());
+        instances.ports().forEach(port -> listen(port, guarded, security, httpAdvertised.host()));
         if (!security.ports().isRequired()) {
             open.add(BrokerInfo.HTTP, http.boundAddress());
             open.add(BrokerInfo.RAFT, config.listeners().raft());
         }
         open.judge(security.ports().mode());
-        endpoints.put(BrokerInfo.HTTP, config.listeners().httpAdvertised(http.boundAddress()));
+        endpoints.put(BrokerInfo.HTTP, httpAdvertised);
         endpoints.put(BrokerInfo.RAFT, config.listeners().raftAdvertised());
+    }
+
+    /** A port on all addresses is advertised under the host of the HTTP port. */
+    private void listen(HttpPort port, Requests guarded, BrokerSecurity security, String httpHost) {
+        HttpHandler routes = port.handler().apply(new ThrottledRequests(guarded, security.quotas()), security.ports());
+        HostPort bound = parts.add(port.name() + " server", HttpServer.start(port.address(), routes, security.ports()))
+                .boundAddress();
+        if (!security.ports().isRequired()) {
+            security.openPorts().add(port.name(), bound);
+        }
+        endpoints.put(port.name(), bound.isWildcard() ? new HostPort(httpHost, bound.port()) : bound);
     }
 
     private void announce(DataDirectory directory, Identity stored) {

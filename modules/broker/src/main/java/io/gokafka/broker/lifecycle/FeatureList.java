@@ -7,6 +7,7 @@ import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.extension.HttpPort;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -21,6 +22,11 @@ record FeatureList(List<BrokerFeature.Instance> instances) implements BrokerFeat
     @Override
     public void install(FeatureContext context) {
         instances.forEach(feature -> feature.install(context));
+    }
+
+    @Override
+    public List<HttpPort> ports() {
+        return instances.stream().flatMap(feature -> feature.ports().stream()).toList();
     }
 
     @Override

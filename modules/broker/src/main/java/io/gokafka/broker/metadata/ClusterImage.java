@@ -2,6 +2,7 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
+import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.HexFormat;
@@ -129,6 +130,11 @@ public record ClusterImage(
             placements = List.copyOf(placements);
         }
 
+        /** Whether a feature keeps its state in the topic. A client's topic from before its name was reserved stays an ordinary topic. */
+        public boolean isInternal() {
+            return TopicIds.isInternal(name(), id());
+        }
+
         /** As it is created. */
         public Topic(ClusterRecord.TopicCreated definition) {
             this(
@@ -205,6 +211,11 @@ public record ClusterImage(
     /** Whether a broker's rack is another than this, and the cluster can note that. */
     public boolean lacksRack(BrokerId id, Optional<String> rack) {
         return level.includes(FeatureLevel.RACKS) && !rack(id).equals(rack);
+    }
+
+    /** Whether clients must keep off a name: its topic is internal, or the name is reserved for such a topic. */
+    public boolean isInternal(String name) {
+        return TopicNames.isInternal(name) && topic(name).map(Topic::isInternal).orElse(true);
     }
 
     /** A topic by its name. */

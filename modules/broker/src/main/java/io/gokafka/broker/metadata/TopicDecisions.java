@@ -39,7 +39,8 @@ final class TopicDecisions {
                 ? factor(request, defaults)
                 : replicas.getFirst().size();
         ConfigDecisions.check(request.configs(), state.level());
-        TopicCreated topic = new TopicCreated(request.name(), UUID.randomUUID(), factor, request.configs(), replicas);
+        TopicCreated topic =
+                new TopicCreated(request.name(), TopicIds.create(request.name()), factor, request.configs(), replicas);
         return request.validateOnly() ? Decision.unchanged(topic) : decision(List.of(topic), topic);
     }
 
@@ -184,7 +185,7 @@ final class TopicDecisions {
 
     /** A topic that clients may change; fails with {@code UNKNOWN_TOPIC} or {@code INTERNAL_TOPIC}. */
     static ClusterImage.Topic changeable(ClusterImage image, String name) {
-        if (TopicNames.isInternal(name)) {
+        if (image.isInternal(name)) {
             throw new RequestException(
                     ErrorCode.INTERNAL_TOPIC,
                     "topic '" + name + "' is the cluster's own and cannot be changed or deleted");

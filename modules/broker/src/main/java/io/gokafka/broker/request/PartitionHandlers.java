@@ -1,6 +1,5 @@
 package io.gokafka.broker.request;
 
-import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
@@ -88,7 +87,7 @@ final class PartitionHandlers {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "the timeout of a request to delete records is more than 0");
         }
-        if (TopicNames.isInternal(request.topic())) {
+        if (lookup.isInternal(request.topic())) {
             throw new RequestException(
                     ErrorCode.INTERNAL_TOPIC,
                     "topic '" + request.topic() + "' is the cluster's own: clients do not delete its records");

@@ -1,6 +1,5 @@
 package io.gokafka.broker.request;
 
-import io.gokafka.api.TopicNames;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Produce;
@@ -42,7 +41,7 @@ final class ProduceHandler implements Handler<Produce, Produce.Result> {
         if (request.topicId().isPresent()) {
             return lookup.opened(request.topicId().get(), request.partition());
         }
-        if (TopicNames.isInternal(request.topic())) {
+        if (lookup.isInternal(request.topic())) {
             throw new RequestException(
                     ErrorCode.INTERNAL_TOPIC,
                     "topic '" + request.topic() + "' is the cluster's own: clients read but do not write it");

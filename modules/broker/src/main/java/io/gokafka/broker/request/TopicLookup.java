@@ -105,6 +105,11 @@ final class TopicLookup {
         hosted.await(keys, OPENING);
     }
 
+    /** See {@link ClusterImage#isInternal}. */
+    boolean isInternal(String name) {
+        return metadata.image().isInternal(name);
+    }
+
     /** The topic of a partition; fails with {@code UNKNOWN_TOPIC} or {@code UNKNOWN_PARTITION}. */
     ClusterImage.Topic topicOf(String name, int partition) {
         ClusterImage.Topic topic = metadata.image().topic(name).orElseThrow(() -> unknown(name));

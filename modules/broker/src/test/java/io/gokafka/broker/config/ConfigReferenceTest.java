@@ -11,6 +11,7 @@ import io.gokafka.broker.feature.balance.BalanceSettings;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.links.LinksFeature;
+import io.gokafka.broker.feature.schema.SchemaKeys;
 import io.gokafka.broker.feature.share.ShareFeature;
 import io.gokafka.broker.feature.transaction.TransactionSettings;
 import io.gokafka.broker.plugin.Plugins;
@@ -152,6 +153,7 @@ class ConfigReferenceTest {
         sections.add(new Section("The state of share groups", ShareFeature.KEYS));
         sections.add(new Section("Transactions", TransactionSettings.KEYS));
         sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
+        sections.add(new Section("Schema registry", SchemaKeys.ALL));
         sections.add(new Section("Links", LinksFeature.KEYS));
         sections.add(new Section(
                 "Transport `grpc`: the native API", plugins.transport("grpc").settings()));

@@ -171,7 +171,7 @@ class HttpServerTest {
 
     @Test
     void silentConnectionsMakeRoomForACheckOfHealth() throws IOException {
-        for (int i = 0; i < HttpLimits.ofPort().strangers() + 50; i++) {
+        for (int i = 0; i < HttpLimits.ofPort(HttpLimits.SETTING).strangers() + 50; i++) {
             sockets.add(RawHttp.connect(address));
         }
         assertAlive();
@@ -186,7 +186,7 @@ class HttpServerTest {
             asked.release();
             mayAnswer.acquireUninterruptibly();
         };
-        for (int i = 0; i < HttpLimits.ofPort().connections(); i++) {
+        for (int i = 0; i < HttpLimits.ofPort(HttpLimits.SETTING).connections(); i++) {
             open().getOutputStream().write(RawHttp.request("GET /echo").getBytes(StandardCharsets.US_ASCII));
             asked.acquireUninterruptibly();
         }
@@ -209,7 +209,7 @@ class HttpServerTest {
 
     @Test
     void connectionsThatStayOpenAfterTheirAnswerKeepNoProbeOut() throws IOException {
-        for (int i = 0; i < HttpLimits.ofPort().strangers() + 50; i++) {
+        for (int i = 0; i < HttpLimits.ofPort(HttpLimits.SETTING).strangers() + 50; i++) {
             assertTrue(RawHttp.ask(open(), RawHttp.request("POST /health/live")).startsWith("HTTP/1.1 405"));
         }
         assertAlive();

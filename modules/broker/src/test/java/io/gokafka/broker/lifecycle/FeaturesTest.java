@@ -19,6 +19,7 @@ import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
@@ -28,6 +29,7 @@ import io.gokafka.api.request.FindTransactionCoordinator;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ProducerIdentity;
@@ -45,6 +47,7 @@ import io.gokafka.broker.feature.balance.BalanceFeature;
 import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
+import io.gokafka.broker.feature.schema.SchemaFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.tck.consensus.Await;
@@ -180,6 +183,23 @@ final class FeaturesTest {
         assertServesRecords();
         assertEquals(List.of(), ask(new DescribeStatus()).links());
         assertMissing(new DescribeLinks(Optional.empty()));
+    }
+
+    @Test
+    void aBrokerWithoutTheSchemaRegistryServesRecordsAndMetrics() {
+        start(without(SchemaFeature.class));
+
+        assertServesRecords();
+        assertEquals(200, http("/metrics").status());
+        assertMissing(new DescribeSchema(1));
+    }
+
+    @Test
+    void theSchemaRegistryAnswersWithoutAPortOfItsOwn() {
+        start(BuiltInFeatures.all());
+
+        assertEquals(Optional.empty(), started.getLast().info().endpoint(BrokerInfo.REGISTRY));
+        assertEquals(List.of(), ask(new ListSubjects("", true, "")).subjects());
     }
 
     @Test

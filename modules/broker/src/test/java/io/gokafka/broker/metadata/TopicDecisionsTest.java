@@ -26,7 +26,9 @@ import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.state.Decision;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -42,6 +44,24 @@ final class TopicDecisionsTest {
 
     private static CreateTopic create(String name, int partitions, int factor) {
         return new CreateTopic(name, partitions, factor, Map.of(), false);
+    }
+
+    @Test
+    void aClientsTopicStaysOrdinaryWhenItsNameIsReservedLater() {
+        refused(ErrorCode.INTERNAL_TOPIC, () -> decide(create("__schemas", 1, 1)));
+        TopicCreated own = TopicDecisions.create(three, create("__schemas", 1, 1), ALL, DEFAULTS, true)
+                .answer();
+        TopicCreated earlier = new TopicCreated(own.name(), UUID.randomUUID(), 1, Map.of(), own.initialVoters());
+
+        assertEquals(true, new ClusterImage.Topic(own).isInternal());
+        assertEquals(false, new ClusterImage.Topic(earlier).isInternal());
+        DeleteTopic delete = new DeleteTopic(own.name(), Optional.empty());
+        refused(ErrorCode.INTERNAL_TOPIC, () -> TopicDecisions.delete(state(broker("a", 1), own), delete));
+        assertEquals(
+                1,
+                TopicDecisions.delete(state(broker("a", 1), earlier), delete)
+                        .records()
+                        .size());
     }
 
     @SafeVarargs

@@ -18,6 +18,7 @@ import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.contract.LinksReport;
+import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.management.console.Backend;
 import io.gokafka.broker.feature.management.console.ClusterRequests;
 import io.gokafka.broker.feature.management.console.Site;
@@ -130,6 +131,7 @@ public final class ManagementFeature implements BrokerFeature {
                     usage,
                     security,
                     kernel.reports()::electionsWon,
+                    context.find(SchemaUsage.class),
                     new IncidentMetrics(
                             incidents, pauses, groups, kernel.directory().otherClusters()));
             context.addRoutes(new Site(settings, backend(kernel, surveyor, clock), metrics)::answer);

@@ -1,30 +1,43 @@
 package io.gokafka.broker.feature.schema;
 
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.request.AlterSchemaConfig;
-import io.gokafka.api.request.AlterSchemaMode;
-import io.gokafka.api.request.CheckSchema;
-import io.gokafka.api.request.DeleteSchemaVersion;
-import io.gokafka.api.request.DeleteSubject;
 import io.gokafka.api.request.DescribeSchema;
-import io.gokafka.api.request.DescribeSchemaSettings;
-import io.gokafka.api.request.DescribeSchemaVersion;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.FindSchemaVersion;
-import io.gokafka.api.request.ListSchemaVersions;
-import io.gokafka.api.request.ListSchemas;
-import io.gokafka.api.request.ListSubjects;
-import io.gokafka.api.request.RegisterSchema;
-import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.Response;
+import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.extension.HttpPort;
+import io.gokafka.broker.feature.contract.SchemaDirectory;
+import io.gokafka.broker.feature.contract.SchemaUsage;
+import io.gokafka.broker.feature.schema.decision.Capacity;
+import io.gokafka.broker.feature.schema.rest.RegistryHandler;
+import io.gokafka.broker.feature.schema.rest.RestFormats;
+import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.hosting.InternalTopic;
+import io.gokafka.broker.http.HttpLogin;
+import io.gokafka.broker.http.KnownHosts;
+import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.state.FeatureLevel;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
-/** The schema registry. It has the rights of its requests, and refuses the requests as long as it keeps no state. */
+/** The schema registry. It loads no format, creates no topic and starts no thread before its first use. */
 public final class SchemaFeature implements BrokerFeature {
+    @Override
+    public List<ConfigKey<?>> settings() {
+        return SchemaKeys.ALL;
+    }
+
     @Override
     public void addRules(FeatureRules rules) {
         SchemaRules.addTo(rules);
@@ -32,26 +45,64 @@ public final class SchemaFeature implements BrokerFeature {
 
     @Override
     public Instance create(Settings settings, TopicDirectory topics) {
-        return context -> {
-            refuse(context, RegisterSchema.class);
-            refuse(context, FindSchemaVersion.class);
-            refuse(context, CheckSchema.class);
-            refuse(context, DescribeSchema.class);
-            refuse(context, DescribeSchemaVersion.class);
-            refuse(context, ListSubjects.class);
-            refuse(context, ListSchemas.class);
-            refuse(context, ListSchemaVersions.class);
-            refuse(context, DeleteSubject.class);
-            refuse(context, DeleteSchemaVersion.class);
-            refuse(context, DescribeSchemaSettings.class);
-            refuse(context, AlterSchemaConfig.class);
-            refuse(context, AlterSchemaMode.class);
-        };
+        return new RegistryOnBroker(settings, new CompletableFuture<>());
     }
 
-    private static <Q extends Request<R>, R extends Response> void refuse(FeatureContext context, Class<Q> kind) {
-        context.requests().add(kind, (_, _) -> {
-            throw new RequestException(ErrorCode.UNSUPPORTED, "this broker keeps no schemas");
-        });
+    /** The port listens before the feature is installed, so the parser comes later. */
+    private record RegistryOnBroker(Settings settings, CompletableFuture<SchemaParser> parser)
+            implements Instance, RestFormats {
+        @Override
+        public List<HttpPort> ports() {
+            return settings.get(SchemaKeys.ADDRESS).stream()
+                    .map(address -> new HttpPort(
+                            BrokerInfo.REGISTRY,
+                            address,
+                            (requests, security) -> new RegistryHandler(
+                                    requests, new HttpLogin(security), KnownHosts.of(settings, address), this)))
+                    .toList();
+        }
+
+        @Override
+        public void install(FeatureContext context) {
+            KernelServices kernel = context.kernel();
+            parser.complete(new SchemaParser(context.find(SchemaFormats.class).orElseThrow()));
+            Capacity capacity = new Capacity(settings.get(SchemaKeys.MAX_BYTES));
+            int recoveries =
+                    ClusterGeneration.of(kernel.directory().clusterId()).recoveries();
+            Registrar registrar =
+                    new Registrar(parser.join(), capacity, recoveries, InstantSource.system(), System::nanoTime);
+            RegistryLeader leader = new RegistryLeader(kernel);
+            KnownSchemas known = new KnownSchemas(kernel.hosted(), leader, System::nanoTime);
+
+            context.addInternalTopic(new InternalTopic(
+                    SchemasState.TOPIC, RegistryLeader.PURPOSE, 1, FeatureLevel.SCHEMAS, RegistryPartition::open));
+            new SchemaHandlers(context.requests(), leader, registrar, known).addAll();
+            context.provide(SchemaDirectory.class, known);
+            context.provide(SchemaUsage.class, new Usage(kernel.hosted(), capacity.maxBytes()));
+        }
+
+        @Override
+        public List<String> types(RequestContext client) {
+            return installedParser().types(client);
+        }
+
+        @Override
+        public String serialized(DescribeSchema.Result schema, RequestContext client) {
+            return installedParser().serialized(schema, client);
+        }
+
+        private SchemaParser installedParser() {
+            if (!parser.isDone()) {
+                throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is starting up; try again in a moment");
+            }
+            return parser.join();
+        }
+    }
+
+    private record Usage(HostedPartitions hosted, long maxBytes) implements SchemaUsage {
+        @Override
+        public Optional<SchemaUsage.Figures> figures() {
+            return RegistryPartition.in(hosted).map(RegistryPartition::figures);
+        }
     }
 }

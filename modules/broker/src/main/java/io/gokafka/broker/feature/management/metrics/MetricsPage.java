@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.management.survey.Denials;
 import io.gokafka.broker.feature.management.survey.LocalUsage;
 import io.gokafka.broker.feature.management.survey.Survey;
@@ -15,6 +16,7 @@ import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.security.BrokerSecurity;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -30,6 +32,7 @@ public record MetricsPage(
         LocalUsage usage,
         BrokerSecurity security,
         LongSupplier elections,
+        Optional<SchemaUsage> schemas,
         IncidentMetrics incidents) {
     /** The page without the topics and groups that the client is denied. A large page takes megabytes and CPU time. */
     public HttpAnswer answer(HttpRequest request, Denials denials) {
@@ -40,6 +43,7 @@ public record MetricsPage(
         meters.writeTo(out, denials::hidesTopic);
         ProcessMetrics.writeTo(out);
         broker(out);
+        schemas.ifPresent(usage -> SchemaMetrics.writeTo(usage, out));
         incidents.writeTo(out);
         if (survey.time() > 0) {
             cluster(survey, out);

@@ -1,0 +1,22 @@
+package io.gokafka.broker.feature.management.metrics;
+
+import io.gokafka.broker.feature.contract.SchemaUsage;
+
+/** The size of the schema registry. Each broker with a replica tells it. */
+final class SchemaMetrics {
+    private SchemaMetrics() {}
+
+    static void writeTo(SchemaUsage usage, Exposition out) {
+        usage.figures().ifPresent(figures -> {
+            out.gauge("gokafka_registry_subjects", "Subjects of the schema registry, also softly deleted ones.")
+                    .add(figures.subjects());
+            out.gauge("gokafka_registry_versions", "Versions of all subjects, also softly deleted ones.")
+                    .add(figures.versions());
+            out.gauge("gokafka_registry_schemas", "Schemas that have an id.").add(figures.schemas());
+            out.gauge("gokafka_registry_size_bytes", "What the schema registry holds.")
+                    .add(figures.bytes());
+            out.gauge("gokafka_registry_max_bytes", "The setting registry-max-bytes.")
+                    .add(usage.maxBytes());
+        });
+    }
+}

@@ -1,0 +1,44 @@
+package io.gokafka.broker.feature.schema;
+
+import java.util.LinkedHashMap;
+import java.util.Optional;
+
+/** A map that forgets the entries which were used least recently. Safe for use by several threads; never waits for long. */
+final class BoundedCache<K, V> {
+    /** So that tiny entries are bounded too. */
+    private static final int ENTRY_WEIGHT = 256;
+
+    private record Entry<V>(V value, long weight) {}
+
+    private final LinkedHashMap<K, Entry<V>> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final long mostWeight;
+    private long weight;
+
+    BoundedCache(long mostWeight) {
+        this.mostWeight = mostWeight;
+    }
+
+    synchronized Optional<V> get(K key) {
+        return Optional.ofNullable(entries.get(key)).map(Entry::value);
+    }
+
+    /** The newest entry always stays, whatever it weighs. */
+    synchronized void put(K key, V value, long valueWeight) {
+        remove(key);
+        entries.put(key, new Entry<>(value, valueWeight + ENTRY_WEIGHT));
+        weight += valueWeight + ENTRY_WEIGHT;
+        while (weight > mostWeight && entries.size() > 1) {
+            remove(entries.firstEntry().getKey());
+        }
+    }
+
+    synchronized void remove(K key) {
+        Entry<V> removed = entries.remove(key);
+        weight -= removed == null ? 0 : removed.weight();
+    }
+
+    synchronized void clear() {
+        entries.clear();
+        weight = 0;
+    }
+}

@@ -1,0 +1,139 @@
+package io.gokafka.broker.feature.schema;
+
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.contract.SchemaDirectory;
+import io.gokafka.broker.feature.schema.decision.Queries;
+import io.gokafka.broker.feature.schema.state.StoredSchema;
+import io.gokafka.broker.hosting.HostedPartitions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Answers look-ups by id on any broker: from the broker's replica, or else from what the registry's leader has told the broker.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class KnownSchemas implements SchemaDirectory {
+    private static final int CACHED_CHARACTERS = 16 << 20;
+
+    /** A broker without a replica learns of a deletion after this time. */
+    private static final Duration FRESH = Duration.ofMinutes(1);
+
+    /** A replica is given this long to replay a deletion that went through its broker. */
+    private static final Duration AFTER_DELETION = Duration.ofSeconds(2);
+
+    private record Told(DescribeSchema.Result schema, long atNanos) {}
+
+    private final HostedPartitions hosted;
+    private final RegistryLeader leader;
+    private final LongSupplier nanoTime;
+    private final BoundedCache<Integer, Told> told = new BoundedCache<>(CACHED_CHARACTERS);
+    private volatile long deletedAtNanos;
+
+    KnownSchemas(HostedPartitions hosted, RegistryLeader leader, LongSupplier nanoTime) {
+        this.hosted = hosted;
+        this.leader = leader;
+        this.nanoTime = nanoTime;
+        this.deletedAtNanos = nanoTime.getAsLong() - AFTER_DELETION.toNanos();
+    }
+
+    @Override
+    public Optional<DescribeSchema.Result> known(int id) {
+        return replicated(id)
+                .or(() -> told.get(id)
+                        .filter(each -> isWithin(FRESH, each.atNanos()))
+                        .map(Told::schema));
+    }
+
+    @Override
+    public Optional<DescribeSchema.Result> find(int id) throws InterruptedException {
+        Optional<DescribeSchema.Result> known = known(id);
+        return known.isPresent() ? known : confirmOrRecall(id, RequestContext.LOCAL);
+    }
+
+    @Override
+    public Optional<DescribeSchema.Result> confirm(int id) throws InterruptedException {
+        return confirm(id, RequestContext.LOCAL);
+    }
+
+    /** The answer to a request, if this broker can give it without waiting. */
+    Optional<DescribeSchema.Result> answerAtOnce(DescribeSchema request) {
+        return request.detail() == DescribeSchema.Detail.CONFIRMED_VERSIONS || isWithin(AFTER_DELETION, deletedAtNanos)
+                ? Optional.empty()
+                : known(request.id()).map(schema -> trimmed(schema, request));
+    }
+
+    /** The leader's answer to a request. Blocks. */
+    DescribeSchema.Result answer(DescribeSchema request, RequestContext context) throws InterruptedException {
+        Optional<DescribeSchema.Result> found = request.detail() == DescribeSchema.Detail.CONFIRMED_VERSIONS
+                ? confirm(request.id(), context)
+                : confirmOrRecall(request.id(), context);
+        return trimmed(found.orElseThrow(() -> Queries.unknownId(request.id())), request);
+    }
+
+    /** A client has deleted versions through this broker, and expects not to find them here. */
+    void deleted() {
+        deletedAtNanos = nanoTime.getAsLong();
+        told.clear();
+    }
+
+    /** An id never changes its meaning, so an old answer is better than none. */
+    private Optional<DescribeSchema.Result> confirmOrRecall(int id, RequestContext context)
+            throws InterruptedException {
+        try {
+            return confirm(id, context);
+        } catch (RequestException e) {
+            DescribeSchema.Result recalled =
+                    replicated(id).or(() -> told.get(id).map(Told::schema)).orElseThrow(() -> e);
+            remember(recalled); // else each look-up would wait for the leader
+            return Optional.of(recalled);
+        }
+    }
+
+    private Optional<DescribeSchema.Result> confirm(int id, RequestContext context) throws InterruptedException {
+        try {
+            DescribeSchema.Result schema = leader.apply(
+                    new DescribeSchema(id, DescribeSchema.Detail.CONFIRMED_VERSIONS),
+                    context,
+                    registry -> registry.read(state -> Queries.schema(state, id)));
+            remember(schema);
+            return Optional.of(schema);
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNKNOWN_SCHEMA) {
+                throw e;
+            }
+            told.remove(id);
+            return Optional.empty();
+        }
+    }
+
+    /** Beside a replica, an entry would outlive the id's deletion. */
+    private void remember(DescribeSchema.Result schema) {
+        if (RegistryPartition.in(hosted).isEmpty()) {
+            long weight = SchemaParser.characters(schema.schema(), schema.dependencies())
+                    + schema.versions().stream()
+                            .mapToLong(each -> StoredSchema.bytesOf(each.subject()))
+                            .sum();
+            told.put(schema.id(), new Told(schema, nanoTime.getAsLong()), weight);
+        }
+    }
+
+    private Optional<DescribeSchema.Result> replicated(int id) {
+        return RegistryPartition.in(hosted).flatMap(replica -> replica.known(id));
+    }
+
+    private boolean isWithin(Duration time, long sinceNanos) {
+        return nanoTime.getAsLong() - sinceNanos < time.toNanos();
+    }
+
+    private static DescribeSchema.Result trimmed(DescribeSchema.Result schema, DescribeSchema request) {
+        return request.detail() == DescribeSchema.Detail.SCHEMA
+                ? new DescribeSchema.Result(schema.id(), schema.schema(), schema.dependencies(), List.of())
+                : schema;
+    }
+}

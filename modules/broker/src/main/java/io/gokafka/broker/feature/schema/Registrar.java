@@ -1,0 +1,142 @@
+package io.gokafka.broker.feature.schema;
+
+import io.gokafka.api.request.CheckSchema;
+import io.gokafka.api.request.CompatibilityLevel;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.FindSchemaVersion;
+import io.gokafka.api.request.RegisterSchema;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaConflict;
+import io.gokafka.broker.feature.schema.decision.Candidate;
+import io.gokafka.broker.feature.schema.decision.Capacity;
+import io.gokafka.broker.feature.schema.decision.Comparisons;
+import io.gokafka.broker.feature.schema.decision.Queries;
+import io.gokafka.broker.feature.schema.decision.Registration;
+import io.gokafka.broker.feature.schema.decision.Resolution;
+import io.gokafka.broker.feature.schema.decision.Subjects;
+import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.text.Printable;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Registers, looks up and checks schemas on the registry's leader. It parses and compares between its visits to the state's thread.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ *
+ * @param recoveries how often the cluster was recovered
+ * @param nanoTime a monotonic clock
+ */
+record Registrar(SchemaParser parser, Capacity capacity, int recoveries, InstantSource clock, LongSupplier nanoTime) {
+    /** No comparison begins later than this after the schema was parsed. */
+    static final Duration CHECK_TIME = Duration.ofSeconds(4);
+
+    /** No more versions are compared once there are this many conflicts. */
+    private static final int ENOUGH_CONFLICTS = 50;
+
+    RegisterSchema.Result register(RegisterSchema request, Registry registry, RequestContext client)
+            throws InterruptedException {
+        Subjects.checkName(request.subject());
+        if (request.id() < 0 || request.version() < 0) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    "an id and a version are 1 or more, or 0 when the registry chooses them");
+        }
+        Function<SchemasState, Resolution> resolve =
+                state -> Resolution.of(state, request.subject(), request.schema(), request.normalize());
+        SchemaParser.Parsed parsed = parser.parse(request.schema(), registry.read(resolve), client);
+        Set<Comparisons.Key> passed = new HashSet<>();
+        long deadline = deadline();
+        while (true) {
+            Registration registration = new Registration(
+                    request, parsed.candidate(), Set.copyOf(passed), capacity, recoveries, clock.millis());
+            switch (registry.decide(registration::decide)) {
+                case Registration.Outcome.Done(RegisterSchema.Result result) -> {
+                    return result;
+                }
+                case Registration.Outcome.Compare(Comparisons comparisons) -> {
+                    refuseConflicts(
+                            request.subject(), comparisons.level(), conflicts(parsed, comparisons, deadline, client));
+                    comparisons.steps().forEach(step -> passed.add(step.key()));
+                }
+                case Registration.Outcome.ParseAgain() -> {
+                    checkTime(deadline);
+                    parsed = parser.parse(request.schema(), registry.read(resolve), client);
+                    passed.clear();
+                }
+            }
+        }
+    }
+
+    FindSchemaVersion.Result find(FindSchemaVersion request, Registry registry, RequestContext client)
+            throws InterruptedException {
+        Candidate candidate = parser.parse(
+                        request.schema(), registry.read(state -> Queries.resolve(state, request)), client)
+                .candidate();
+        return registry.read(state -> Queries.find(state, request, candidate));
+    }
+
+    CheckSchema.Result check(CheckSchema request, Registry registry, RequestContext client)
+            throws InterruptedException {
+        Subjects.checkName(request.subject());
+        Resolution resolution =
+                registry.read(state -> Resolution.of(state, request.subject(), request.schema(), request.normalize()));
+        SchemaParser.Parsed parsed = parser.parse(request.schema(), resolution, client);
+        Comparisons comparisons = registry.read(state -> Comparisons.forCheck(state, request, parsed.candidate()));
+        return new CheckSchema.Result(comparisons.level(), conflicts(parsed, comparisons, deadline(), client));
+    }
+
+    /** One conflict decides, so the search for more may end early. Without a conflict, every comparison must be made. */
+    private List<SchemaConflict> conflicts(
+            SchemaParser.Parsed parsed, Comparisons comparisons, long deadline, RequestContext client) {
+        List<SchemaConflict> conflicts = new ArrayList<>();
+        for (Comparisons.Step step : comparisons.steps()) {
+            if (conflicts.size() >= ENOUGH_CONFLICTS || (!conflicts.isEmpty() && isOver(deadline))) {
+                break;
+            }
+            checkTime(deadline);
+            conflicts.addAll(parser.compare(parsed.schema(), step, client));
+        }
+        return conflicts;
+    }
+
+    private static void refuseConflicts(String subject, CompatibilityLevel level, List<SchemaConflict> conflicts) {
+        if (!conflicts.isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.INCOMPATIBLE_SCHEMA,
+                    Printable.message("the schema is incompatible with an earlier schema of " + Subjects.text(subject)
+                            + " at the level " + level
+                            + (conflicts.size() == 1
+                                    ? ": "
+                                    : ", in " + conflicts.size() + " places ('gokafka schemas check' lists them): ")
+                            + conflicts.stream()
+                                    .map(SchemaConflict::explanation)
+                                    .collect(Collectors.joining(" Also, "))));
+        }
+    }
+
+    private long deadline() {
+        return nanoTime.getAsLong() + CHECK_TIME.toNanos();
+    }
+
+    private boolean isOver(long deadline) {
+        return nanoTime.getAsLong() - deadline > 0;
+    }
+
+    private void checkTime(long deadline) {
+        if (isOver(deadline)) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED,
+                    "the schema was not compared with the subject's versions within " + CHECK_TIME.toSeconds()
+                            + " s, and nothing was changed. Try again, delete old versions, or choose a level that is not transitive");
+        }
+    }
+}

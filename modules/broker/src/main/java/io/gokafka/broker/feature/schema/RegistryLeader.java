@@ -1,0 +1,156 @@
+package io.gokafka.broker.feature.schema;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DeleteSchemaVersion;
+import io.gokafka.api.request.DeleteSubject;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Response;
+import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Has a request answered by the registry's leader: here, or by another broker. While there is no leader, it waits and tries again.
+ *
+ * <p>Before the first change, {@code __schemas} does not exist. The leader of the metadata then confirms that, and answers from an empty
+ * registry. So questions and refused changes create no topic.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ */
+final class RegistryLeader {
+    static final String PURPOSE = "schemas";
+
+    /** Shorter than the request timeout of the Java client. */
+    private static final Duration PATIENCE = Duration.ofSeconds(8);
+
+    /** A leader that is cut off from this broker is not waited for much longer than it takes to elect another. */
+    private static final Duration ONE_TRY = Duration.ofSeconds(7);
+
+    /** A new or upgraded cluster raises its feature level a moment after its last broker has started. */
+    private static final Duration LEVEL_WAIT = Duration.ofSeconds(3);
+
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    /**
+     * What the leader does.
+     *
+     * @param <R> the answer
+     */
+    interface Action<R> {
+        R run(Registry registry) throws InterruptedException;
+    }
+
+    private final KernelServices kernel;
+    private final ClusterMetadata metadata;
+
+    RegistryLeader(KernelServices kernel) {
+        this.kernel = kernel;
+        this.metadata = kernel.metadata();
+    }
+
+    /**
+     * Has a request answered.
+     *
+     * @param context who asks; the request of another broker is not passed on once more
+     * @throws RequestException when the request is refused, or no leader was found in time
+     */
+    <R extends Response> R apply(Request<R> request, RequestContext context, Action<R> action)
+            throws InterruptedException {
+        boolean mayPassOn = !kernel.leader().isBroker(context);
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                return attempt(request, mayPassOn, action);
+            } catch (RequestException e) {
+                if (!mayPassOn || !isWorthAnotherTry(request, e.code()) || System.nanoTime() - deadline > 0) {
+                    throw e.code() == ErrorCode.NOT_LEADER ? noLeader() : e;
+                }
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    private <R extends Response> R attempt(Request<R> request, boolean mayPassOn, Action<R> action)
+            throws InterruptedException {
+        Optional<ClusterImage.Topic> topic = metadata.image().topic(SchemasState.TOPIC);
+        if (topic.isPresent() && !topic.get().isInternal()) {
+            throw new RequestException(
+                    ErrorCode.UNSUPPORTED,
+                    "the schema registry needs the topic name '" + SchemasState.TOPIC
+                            + "', and a client has created a topic of this name"
+                            + " with an earlier version: copy that topic's records to another topic, and delete it");
+        }
+        BrokerId leader = (topic.isPresent() ? kernel.directory().leader(SchemasState.TOPIC, 0) : metadata.leader())
+                .orElseThrow(RegistryLeader::noLeader);
+        if (leader.equals(kernel.self())) {
+            return action.run(
+                    topic.isPresent()
+                            ? RegistryPartition.in(kernel.hosted()).orElseThrow(RegistryLeader::noLeader)
+                            : new Uncreated());
+        }
+        if (!mayPassOn) {
+            throw noLeader();
+        }
+        try {
+            return kernel.peers().ask(leader, request, ONE_TRY);
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.UNSUPPORTED) { // a leader of an earlier version does not say what to do
+                metadata.image().level().require(FeatureLevel.SCHEMAS, PURPOSE);
+            }
+            throw e;
+        }
+    }
+
+    /** A second deletion would fail, or hit another version. Every other request can be repeated when its outcome is unknown. */
+    private static boolean isWorthAnotherTry(Request<?> request, ErrorCode code) {
+        return switch (code) {
+            case NO_LEADER, NOT_LEADER, UNAVAILABLE -> true;
+            case INDETERMINATE, TIMEOUT ->
+                !(request instanceof DeleteSubject || request instanceof DeleteSchemaVersion);
+            default -> false;
+        };
+    }
+
+    private static RequestException noLeader() {
+        return new RequestException(
+                ErrorCode.NO_LEADER,
+                "the schema registry has no leader at the moment: it needs a majority of its brokers. Try again");
+    }
+
+    /** The registry of a cluster without the topic, on the leader of the metadata. */
+    private final class Uncreated implements Registry {
+        @Override
+        public <T> T read(Function<SchemasState, T> query) throws InterruptedException {
+            CompletableFuture<Boolean> confirmed = metadata.change(image -> {
+                if (image.topic(SchemasState.TOPIC).isPresent()) {
+                    throw noLeader();
+                }
+                return List.of();
+            });
+            var _ = RegistryPartition.await(confirmed, ErrorCode.TIMEOUT);
+            return query.apply(new SchemasState());
+        }
+
+        @Override
+        public <T> T decide(Function<SchemasState, Decision<T>> operation) throws InterruptedException {
+            Decision<T> decision = read(operation);
+            if (decision.records().isEmpty()) {
+                return decision.answer();
+            }
+            metadata.await(image -> image.level().includes(FeatureLevel.SCHEMAS), LEVEL_WAIT);
+            kernel.topicCreation().ensureInternal(SchemasState.TOPIC, RequestContext.LOCAL);
+            throw noLeader(); // the next try finds the topic's leader, which decides again
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.gokafka.broker.feature.schema;
+
+import io.gokafka.api.LogId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Storage;
+import io.gokafka.broker.feature.contract.SchemaUsage;
+import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.PartitionReader;
+import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.ReplayLog;
+import io.gokafka.broker.state.StateMachine;
+import io.gokafka.broker.topic.TopicConfig;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * This broker's replica of {@code __schemas}, with the state machine that replays it.
+ *
+ * <p>Lifecycle: {@link #open}, {@link Replica#open}, {@link #close}. Threading: safe for use by several threads.
+ */
+final class RegistryPartition implements HostedPartition, Registry {
+    /** Ids are shared by all subjects, so all decisions wait for each other. */
+    private static final String KEY = "registry";
+
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final TopicPartition name;
+    private final Replica replica;
+    private final SchemasState state = new SchemasState();
+    private final StateMachine<SchemasState> machine;
+    private final PartitionReader reader;
+    private volatile SchemaUsage.Figures figures = new SchemaUsage.Figures(0, 0, 0, 0);
+
+    private RegistryPartition(TopicPartition name, Replica replica) {
+        this.name = name;
+        this.replica = replica;
+        this.machine =
+                StateMachine.start(state, new ReplayLog(replica), InstantSource.system(), "schemas", (replayed, _) -> {
+                    replayed.publish();
+                    figures = replayed.figures();
+                });
+        this.reader = new PartitionReader(replica);
+        replica.addListener(machine);
+    }
+
+    /** Opens the store and restores the state from its snapshot. Blocks. Leaves the store closed when it throws. */
+    static RegistryPartition open(TopicPartition name, LogId id, Storage storage, LogConfig config) {
+        ReplicaStore store = storage.open(id, config);
+        try {
+            return new RegistryPartition(name, Replica.create(id, store));
+        } catch (RuntimeException e) {
+            store.close(); // so that a damaged store can be set aside
+            throw e;
+        }
+    }
+
+    /** This broker's replica, if it has one. */
+    static Optional<RegistryPartition> in(HostedPartitions hosted) {
+        return hosted.find(SchemasState.TOPIC, 0)
+                .filter(RegistryPartition.class::isInstance)
+                .map(RegistryPartition.class::cast);
+    }
+
+    /** A schema as far as this replica has replayed the log. Never waits. */
+    Optional<DescribeSchema.Result> known(int id) {
+        return state.published(id);
+    }
+
+    SchemaUsage.Figures figures() {
+        return figures;
+    }
+
+    @Override
+    public <T> T read(Function<SchemasState, T> query) throws InterruptedException {
+        return await(machine.readConfirmed(query), ErrorCode.TIMEOUT);
+    }
+
+    @Override
+    public <T> T decide(Function<SchemasState, Decision<T>> operation) throws InterruptedException {
+        return await(machine.decide(KEY, operation), ErrorCode.INDETERMINATE);
+    }
+
+    /** Waits for a state machine's answer. A request that has not begun by the end of the wait never begins. */
+    static <T> T await(CompletableFuture<T> answer, ErrorCode whenLate) throws InterruptedException {
+        try {
+            return answer.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RequestException refused
+                    ? refused
+                    : new RequestException(ErrorCode.INTERNAL, "the schema registry failed: " + e.getCause());
+        } catch (TimeoutException _) {
+            throw new RequestException(
+                    whenLate,
+                    "no majority of the registry's replicas has answered within " + PATIENCE.toSeconds()
+                            + " s; try again");
+        } finally {
+            answer.cancel(false);
+        }
+    }
+
+    @Override
+    public TopicPartition name() {
+        return name;
+    }
+
+    @Override
+    public Replica replica() {
+        return replica;
+    }
+
+    @Override
+    public PartitionReader reader() {
+        return reader;
+    }
+
+    @Override
+    public void reconfigure(TopicConfig config) {
+        // The state machine decides what the log keeps; the settings of topics do not apply.
+    }
+
+    @Override
+    public void close() {
+        try {
+            machine.close();
+        } finally {
+            replica.close();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.gokafka.broker.feature.schema;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.ConfigKey;
+import java.util.List;
+import java.util.Optional;
+
+/** The settings of the schema registry. */
+public final class SchemaKeys {
+    /** Where the REST API listens; empty for nowhere. */
+    public static final ConfigKey<Optional<HostPort>> ADDRESS = new ConfigKey<>(
+            "registry-addr",
+            "",
+            "host:port",
+            "Where the schema registry's REST API answers, as 127.0.0.1:8081. Unset, no port is opened; commands, the console and the Java client use the registry all the same.",
+            text -> text.isEmpty() ? Optional.empty() : Optional.of(HostPort.parse(text)));
+
+    static final ConfigKey<Long> MAX_BYTES = ConfigKey.bytes(
+            "registry-max-bytes",
+            "64MiB",
+            1 << 10,
+            512 << 20,
+            "The most that the schema registry holds. A schema counts with its text, and a version with about 0.3 KiB. Each replica has the registry in memory.");
+
+    /** All keys, in the order of the reference. */
+    public static final List<ConfigKey<?>> ALL = List.of(ADDRESS, MAX_BYTES);
+
+    private SchemaKeys() {}
+}

@@ -1,0 +1,150 @@
+package io.gokafka.broker.feature.schema;
+
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaConflict;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaDependency;
+import io.gokafka.api.schema.ParsedSchema;
+import io.gokafka.api.schema.ReferencedSchema;
+import io.gokafka.api.schema.SchemaException;
+import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.api.security.CpuThreads;
+import io.gokafka.broker.feature.schema.decision.Candidate;
+import io.gokafka.broker.feature.schema.decision.Comparisons;
+import io.gokafka.broker.feature.schema.decision.Resolution;
+import io.gokafka.broker.feature.schema.state.SchemaContent;
+import io.gokafka.broker.feature.schema.state.StoredSchema;
+import io.gokafka.broker.text.Printable;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Runs the schema formats on platform threads, in turns between users, and keeps the schemas that were parsed last.
+ *
+ * <p>Threading: safe for use by several threads; blocks. Failure: {@link RequestException}.
+ */
+final class SchemaParser {
+    /** Not the threads of other requests: one comparison may take a second. */
+    private static final CpuThreads THREADS =
+            new CpuThreads("schema checks", Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4), 1024);
+
+    /** Counted in characters of text. A parsed schema takes about ten times as much. */
+    private static final int CACHED_CHARACTERS = 2 << 20;
+
+    private final SchemaFormats formats;
+    private final BoundedCache<Stored, ParsedSchema> byId = new BoundedCache<>(CACHED_CHARACTERS);
+
+    /** With the text, because an unclean election of the registry's leader can lose an id. */
+    private record Stored(int id, SchemaDefinition schema) {}
+
+    /** A client's schema: what the registry stores, and what it compares. */
+    record Parsed(Candidate candidate, ParsedSchema schema) {}
+
+    SchemaParser(SchemaFormats formats) {
+        this.formats = formats;
+    }
+
+    /** Parses a schema that a client has sent. */
+    Parsed parse(SchemaDefinition sent, Resolution resolution, RequestContext client) {
+        return compute(client, () -> {
+            ParsedSchema exact = parse(sent, resolution.dependencies());
+            ParsedSchema normalized = exact.normalized();
+            ParsedSchema schema = resolution.normalize() ? normalized : exact;
+            checkStorable(schema.text());
+            SchemaDefinition stored = new SchemaDefinition(sent.type(), schema.text(), resolution.references());
+            return new Parsed(
+                    Candidate.of(
+                            resolution,
+                            new SchemaContent(stored, schema.identity(), normalized.identity(), resolution.ids())),
+                    schema);
+        });
+    }
+
+    /** The printed text can be longer than the text that was sent, and it must parse again. */
+    private static void checkStorable(String text) {
+        if (text.length() > SchemaLimits.MAX_TEXT_LENGTH) {
+            throw invalid("the schema has " + text.length() + " characters as it is stored, and at most "
+                    + SchemaLimits.MAX_TEXT_LENGTH + " are allowed");
+        }
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+            throw invalid("the schema has half of a surrogate pair, which UTF-8 cannot store");
+        }
+    }
+
+    /** The conflicts of a new schema in one comparison. */
+    List<SchemaConflict> compare(ParsedSchema schema, Comparisons.Step step, RequestContext client) {
+        StoredSchema stored = step.schema();
+        return compute(client, () -> {
+            try {
+                return schema
+                        .compareWith(
+                                parsed(stored.id(), stored.definition(), stored.dependencies()),
+                                step.backward() ? ParsedSchema.Direction.BACKWARD : ParsedSchema.Direction.FORWARD)
+                        .stream()
+                        .map(why -> new SchemaConflict(
+                                step.version(), step.backward(), why.path(), why.rule(), why.problem(), why.remedy()))
+                        .toList();
+            } catch (SchemaException e) {
+                throw invalid("the schema cannot be compared with version " + step.version() + ": " + e.getMessage());
+            }
+        });
+    }
+
+    /** The text for {@code format=serialized}. */
+    String serialized(DescribeSchema.Result stored, RequestContext client) {
+        return compute(
+                client,
+                () -> parsed(stored.id(), stored.schema(), stored.dependencies())
+                        .serializedText()
+                        .orElse(stored.schema().text()));
+    }
+
+    /** The names of the formats. */
+    List<String> types(RequestContext client) {
+        return compute(client, formats::names);
+    }
+
+    private ParsedSchema parsed(int id, SchemaDefinition schema, List<SchemaDependency> dependencies) {
+        Stored key = new Stored(id, schema);
+        return byId.get(key).orElseGet(() -> {
+            ParsedSchema parsed = parse(schema, dependencies);
+            byId.put(key, parsed, characters(schema, dependencies));
+            return parsed;
+        });
+    }
+
+    /** The length of a schema with its dependencies. */
+    static long characters(SchemaDefinition schema, List<SchemaDependency> dependencies) {
+        return schema.text().length()
+                + dependencies.stream()
+                        .mapToLong(each -> each.schema().text().length())
+                        .sum();
+    }
+
+    private ParsedSchema parse(SchemaDefinition schema, List<SchemaDependency> dependencies) {
+        return formats.get(schema.type())
+                .parse(
+                        schema.text(),
+                        dependencies.stream()
+                                .map(each -> new ReferencedSchema(
+                                        each.reference().name(), each.schema().text()))
+                                .toList());
+    }
+
+    private static <T> T compute(RequestContext client, Supplier<T> work) {
+        try {
+            return THREADS.call(List.of(client.session().user()), work);
+        } catch (SchemaException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static RequestException invalid(String message) {
+        return new RequestException(ErrorCode.INVALID_SCHEMA, Printable.message(message));
+    }
+}

@@ -1,0 +1,91 @@
+package io.gokafka.broker.feature.schema.decision;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaSettings;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.broker.feature.schema.state.SchemaContent;
+import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.feature.schema.state.Subject;
+import io.gokafka.broker.text.Printable;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Checks the names of subjects, and finds subjects and versions or says why there are none. */
+public final class Subjects {
+    /** Room for a topic's name and a record's full name. */
+    static final int MAX_NAME_LENGTH = 1000;
+
+    private Subjects() {}
+
+    /** Refuses a name that no subject may have. */
+    public static void checkName(String name) {
+        if (!isPlain(name)) {
+            throw new RequestException(
+                    ErrorCode.INVALID_SUBJECT,
+                    "a subject's name has 1 to " + MAX_NAME_LENGTH + " characters and no control character, unlike '"
+                            + Printable.text(name) + "'");
+        }
+    }
+
+    /** A lone surrogate has no form in UTF-8, so the stored name would differ. */
+    static boolean isPlain(String name) {
+        return !name.isEmpty()
+                && name.length() <= MAX_NAME_LENGTH
+                && name.codePoints()
+                        .noneMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE);
+    }
+
+    /** For messages: {@code subject 'orders-value'}, or {@code the registry}. */
+    public static String text(String subject) {
+        return subject.equals(SchemaSettings.REGISTRY) ? "the registry" : "subject '" + Printable.text(subject) + "'";
+    }
+
+    static String text(SchemaVersion version) {
+        return "version " + version.version() + " of " + text(version.subject());
+    }
+
+    static Optional<Subject> find(SchemasState state, String name, boolean includeDeleted) {
+        return state.subject(name).filter(subject -> subject.count(includeDeleted) > 0);
+    }
+
+    static Subject require(SchemasState state, String name, boolean includeDeleted) {
+        return find(state, name, includeDeleted)
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNKNOWN_SUBJECT,
+                        "subject '" + Printable.text(name)
+                                + (state.subject(name).isPresent() ? "' is softly deleted" : "' does not exist")));
+    }
+
+    static SchemaVersion version(SchemasState state, String name, int version, boolean includeDeleted) {
+        if (version < 1 && version != SchemaVersion.LATEST) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST, "a version is 1 or more, or -1 for the latest; not " + version);
+        }
+        Subject subject = require(state, name, includeDeleted);
+        SchemaVersion found = version == SchemaVersion.LATEST
+                ? subject.latest()
+                : subject.versions().get(version);
+        if (found == null) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_SCHEMA_VERSION,
+                    text(name) + " has no version " + version + "; its latest version is "
+                            + subject.latest().version());
+        }
+        if (found.deleted() && !includeDeleted) {
+            throw new RequestException(ErrorCode.UNKNOWN_SCHEMA_VERSION, text(found) + " is softly deleted");
+        }
+        return found;
+    }
+
+    /** The newest version that has the schema. An exact match comes before a normalized one, and a live version before a deleted one. */
+    static Optional<SchemaVersion> holding(
+            SchemasState state, String name, SchemaContent schema, boolean normalize, boolean includeDeleted) {
+        return state.subject(name).stream()
+                .flatMap(subject -> subject.newestFirst(includeDeleted))
+                .filter(each -> state.ids().get(each.id()).content().matches(schema, normalize))
+                .min(Comparator.comparing(SchemaVersion::deleted)
+                        .thenComparing(
+                                each -> !state.ids().get(each.id()).content().matches(schema, false)));
+    }
+}

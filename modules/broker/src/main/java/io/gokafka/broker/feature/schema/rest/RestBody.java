@@ -1,0 +1,98 @@
+package io.gokafka.broker.feature.schema.rest;
+
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.broker.text.Printable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The fields of a request's JSON object. A field that is {@code null} counts as missing. */
+record RestBody(Map<?, ? extends @Nullable Object> fields) {
+    /** The schema of a registration, a look-up or a check. */
+    SchemaDefinition schema() {
+        refuseUnsupported("metadata", "ruleSet", "schemaTagsToAdd", "schemaTagsToRemove");
+        String text = field("schema", String.class, RestError.INVALID_SCHEMA)
+                .orElseThrow(() -> new RestError(
+                        RestError.INVALID_SCHEMA, "the body needs the field 'schema', with the schema as a string"));
+        String type = field("schemaType", String.class, RestError.INVALID_SCHEMA)
+                .filter(name -> !name.isEmpty())
+                .orElse(SchemaDefinition.AVRO);
+        List<SchemaDefinition.Reference> references = new ArrayList<>();
+        field("references", List.class, RestError.INVALID_SCHEMA).ifPresent(items -> {
+            for (Object item : items) {
+                references.add(new RestBody(item instanceof Map<?, ?> object ? object : Map.of()).reference());
+            }
+        });
+        return new SchemaDefinition(type.toUpperCase(Locale.ROOT), text, references);
+    }
+
+    private SchemaDefinition.Reference reference() {
+        Supplier<RestError> incomplete = () -> new RestError(
+                RestError.INVALID_SCHEMA, "each reference is an object with a name, a subject and a version");
+        return new SchemaDefinition.Reference(
+                field("name", String.class, RestError.INVALID_SCHEMA).orElseThrow(incomplete),
+                RestCall.withoutContext(
+                        field("subject", String.class, RestError.INVALID_SCHEMA).orElseThrow(incomplete)),
+                number("version", RestError.INVALID_SCHEMA).orElseThrow(incomplete));
+    }
+
+    /** The id or the version of an import. Clients write "none" as 0 or -1. */
+    int chosenNumber(String name, int errorCode) {
+        return Math.max(0, number(name, errorCode).orElse(0));
+    }
+
+    private Optional<Integer> number(String name, int errorCode) {
+        Object value = fields.get(name);
+        try {
+            return Optional.ofNullable(value).map(number -> Integer.valueOf(number.toString()));
+        } catch (NumberFormatException _) {
+            throw new RestError(errorCode, "the field '" + name + "' is a whole number up to " + Integer.MAX_VALUE);
+        }
+    }
+
+    <E extends Enum<E>> Optional<E> constant(String name, E[] constants, int errorCode) {
+        return field(name, String.class, errorCode)
+                .map(text -> Stream.of(constants)
+                        .filter(each -> each.name().equalsIgnoreCase(text))
+                        .findFirst()
+                        .orElseThrow(() -> new RestError(
+                                errorCode,
+                                "the field '" + name + "' is one of " + List.of(constants) + ", not '"
+                                        + Printable.text(text) + "'")));
+    }
+
+    <T> Optional<T> field(String name, Class<T> type, int errorCode) {
+        Object value = fields.get(name);
+        if (value != null && !type.isInstance(value)) {
+            throw new RestError(
+                    errorCode,
+                    "the field '" + name + "' must be a " + type.getSimpleName().toLowerCase(Locale.ROOT));
+        }
+        return Optional.ofNullable(value).map(type::cast);
+    }
+
+    /** A rule may demand that a field is encrypted. To drop such a rule in silence would be worse than to refuse it. */
+    void refuseUnsupported(String... names) {
+        for (String name : names) {
+            if (!isEmpty(fields.get(name))) {
+                throw new RestError(
+                        RestError.NOT_PERMITTED,
+                        "this registry does not support the field '" + name + "': leave it out");
+            }
+        }
+    }
+
+    private static boolean isEmpty(@Nullable Object value) {
+        return switch (value) {
+            case null -> true;
+            case Map<?, ?> object -> object.values().stream().allMatch(RestBody::isEmpty);
+            case List<?> list -> list.isEmpty();
+            default -> value.equals("");
+        };
+    }
+}

@@ -1,0 +1,117 @@
+package io.gokafka.broker.feature.schema.rest;
+
+import io.gokafka.api.request.CheckSchema;
+import io.gokafka.api.request.DeleteSchemaVersion;
+import io.gokafka.api.request.DeleteSubject;
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.DescribeSchemaVersion;
+import io.gokafka.api.request.FindSchemaVersion;
+import io.gokafka.api.request.ListSchemaVersions;
+import io.gokafka.api.request.ListSubjects;
+import io.gokafka.api.request.RegisterSchema;
+import io.gokafka.api.request.SchemaConflict;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.broker.http.HttpAnswer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The routes below {@code /subjects} and {@code /compatibility}. */
+record SubjectRoutes(SchemaViews views) {
+    void addTo(RouteTable routes) {
+        routes.add("GET /subjects", SubjectRoutes::subjects);
+        routes.add("POST /subjects/*", this::find);
+        routes.add(
+                "DELETE /subjects/*",
+                call -> RestCall.json(call.ask(new DeleteSubject(call.subject(1), call.flag("permanent")))
+                        .versions()));
+        routes.add("GET /subjects/*/versions", SubjectRoutes::versions);
+        routes.add("POST /subjects/*/versions", SubjectRoutes::register);
+        routes.add("GET /subjects/*/versions/*", call -> {
+            DescribeSchemaVersion.Result found = version(call);
+            return RestCall.json(SchemaViews.of(found.version(), formatted(call, found)));
+        });
+        routes.add(
+                "DELETE /subjects/*/versions/*",
+                call -> RestCall.json(
+                        call.ask(new DeleteSchemaVersion(call.subject(1), call.version(3), call.flag("permanent")))
+                                .version()));
+        routes.add("GET /subjects/*/versions/*/schema", call -> SchemaViews.text(formatted(call, version(call))));
+        routes.add(
+                "GET /subjects/*/versions/*/referencedby",
+                call -> call.list(call.window(version(call).referencedBy().stream()
+                        .filter(each -> !each.deleted())
+                        .map(SchemaVersion::id)
+                        .distinct())));
+        routes.add("POST /compatibility/subjects/*/versions", call -> check(call, 0));
+        routes.add("POST /compatibility/subjects/*/versions/*", call -> check(call, call.version(4)));
+    }
+
+    private static HttpAnswer subjects(RestCall call) throws InterruptedException {
+        List<String> names = new ArrayList<>();
+        Optional<String> after = Optional.of("");
+        while (after.isPresent() && names.size() < call.offset() + call.limit()) {
+            ListSubjects.Result page = call.ask(new ListSubjects(call.prefix(), call.includesDeleted(), after.get()));
+            page.subjects().stream()
+                    .filter(each -> each.latest().deleted() || !call.flag("deletedOnly"))
+                    .forEach(each -> names.add(each.name()));
+            after = page.next();
+        }
+        return call.list(call.window(names.stream()));
+    }
+
+    private static HttpAnswer versions(RestCall call) throws InterruptedException {
+        return call.list(call.window(
+                call.ask(new ListSchemaVersions(call.subject(1), call.includesDeleted())).versions().stream()
+                        .filter(each -> each.deleted() || !call.flag("deletedOnly"))
+                        .map(SchemaVersion::version)));
+    }
+
+    private static DescribeSchemaVersion.Result version(RestCall call) throws InterruptedException {
+        return call.ask(new DescribeSchemaVersion(call.subject(1), call.version(3), call.flag("deleted")));
+    }
+
+    private SchemaDefinition formatted(RestCall call, DescribeSchemaVersion.Result found) {
+        return views.formatted(
+                call, new DescribeSchema.Result(found.version().id(), found.schema(), found.dependencies(), List.of()));
+    }
+
+    /**
+     * The answer has no text. Clients keep a text of this answer in place of their own, and a client that has sent a serialized Protobuf
+     * schema could not read the stored one.
+     */
+    private static HttpAnswer register(RestCall call) throws InterruptedException {
+        RestBody body = call.body();
+        RegisterSchema.Result done = call.ask(new RegisterSchema(
+                call.subject(1),
+                body.schema(),
+                call.flag("normalize"),
+                body.chosenNumber("id", RestError.INVALID_SCHEMA),
+                body.chosenNumber("version", RestError.INVALID_VERSION)));
+        return RestCall.json(Map.of("id", done.version().id()));
+    }
+
+    private HttpAnswer find(RestCall call) throws InterruptedException {
+        FindSchemaVersion.Result found = call.ask(new FindSchemaVersion(
+                call.subject(1), call.body().schema(), call.flag("normalize"), call.flag("deleted")));
+        return RestCall.json(SchemaViews.of(
+                found.version(), views.formatted(call, found.version().id(), found.schema())));
+    }
+
+    private static HttpAnswer check(RestCall call, int version) throws InterruptedException {
+        List<SchemaConflict> conflicts = call.ask(
+                        new CheckSchema(call.subject(2), call.body().schema(), version, call.flag("normalize")))
+                .conflicts();
+        Map<String, Object> verdict = new LinkedHashMap<>();
+        verdict.put("is_compatible", conflicts.isEmpty());
+        if (call.flag("verbose")) {
+            verdict.put(
+                    "messages",
+                    conflicts.stream().map(SchemaConflict::explanation).toList());
+        }
+        return RestCall.json(verdict);
+    }
+}

@@ -1,0 +1,148 @@
+package io.gokafka.broker.feature.schema.state;
+
+import io.gokafka.api.request.CompatibilityLevel;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMode;
+import io.gokafka.api.request.SchemaSettings;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.feature.schema.state.SchemaRecord.IdRetired;
+import io.gokafka.broker.feature.schema.state.SchemaRecord.IdsUsed;
+import io.gokafka.broker.feature.schema.state.SchemaRecord.SchemaAdded;
+import io.gokafka.broker.feature.schema.state.SchemaRecord.SettingsChanged;
+import io.gokafka.broker.feature.schema.state.SchemaRecord.VersionAdded;
+import io.gokafka.broker.feature.schema.state.SchemaRecord.VersionUsed;
+import io.gokafka.broker.feature.schema.state.SchemaRecord.VersionsDeleted;
+import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.StateRecord;
+import io.gokafka.broker.text.Printable;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The bytes of the registry's records. A record's key is the name of its kind. What a released kind stands for never changes: another
+ * layout needs another name, and a new feature level.
+ */
+public final class SchemaCodec {
+    private static final String SCHEMA_ADDED = "schema-added";
+    private static final String VERSION_ADDED = "version-added";
+    private static final String VERSIONS_DELETED = "versions-deleted";
+    private static final String SETTINGS_CHANGED = "settings-changed";
+    private static final String IDS_USED = "ids-used";
+    private static final String ID_RETIRED = "id-retired";
+    private static final String VERSION_USED = "version-used";
+
+    private SchemaCodec() {}
+
+    /** A decision that appends these records as one batch. */
+    public static <T> Decision<T> decision(List<? extends SchemaRecord> records, T answer) {
+        return new Decision<>(records.stream().map(SchemaCodec::encode).toList(), answer);
+    }
+
+    static StateRecord encode(SchemaRecord record) {
+        ByteWriter out = new ByteWriter();
+        String kind = write(record, out);
+        return new StateRecord(kind.getBytes(StandardCharsets.UTF_8), out.toBytes(), FeatureLevel.SCHEMAS);
+    }
+
+    /** Writes the record's fields, and returns its kind. */
+    static String write(SchemaRecord record, ByteWriter out) {
+        return switch (record) {
+            case SchemaAdded r -> {
+                write(r.content(), out.number(r.id()));
+                yield SCHEMA_ADDED;
+            }
+            case VersionAdded r -> {
+                out.text(r.subject()).number(r.version()).number(r.id()).number(r.registeredAt());
+                yield VERSION_ADDED;
+            }
+            case VersionsDeleted r -> {
+                out.text(r.subject()).number(r.versions().size());
+                r.versions().forEach(out::number);
+                out.number(r.permanent() ? 1 : 0);
+                yield VERSIONS_DELETED;
+            }
+            case SettingsChanged r -> {
+                out.text(r.subject())
+                        .optional(r.settings().compatibility().map(Enum::name))
+                        .optional(r.settings().normalize().map(String::valueOf))
+                        .optional(r.settings().mode().map(Enum::name));
+                yield SETTINGS_CHANGED;
+            }
+            case IdsUsed r -> {
+                out.number(r.lastId()).number(r.recoveries()).number(r.forgottenUpTo());
+                yield IDS_USED;
+            }
+            case IdRetired r -> {
+                out.number(r.id()).text(r.meaning());
+                yield ID_RETIRED;
+            }
+            case VersionUsed r -> {
+                out.text(r.subject()).number(r.version());
+                yield VERSION_USED;
+            }
+        };
+    }
+
+    private static void write(SchemaContent content, ByteWriter out) {
+        SchemaDefinition schema = content.definition();
+        out.text(schema.type()).text(schema.text()).text(content.identity()).text(content.normalizedIdentity());
+        out.number(schema.references().size());
+        for (int i = 0; i < schema.references().size(); i++) {
+            SchemaDefinition.Reference reference = schema.references().get(i);
+            out.text(reference.name())
+                    .text(reference.subject())
+                    .number(reference.version())
+                    .number(content.referenceIds().get(i));
+        }
+    }
+
+    /** Throws a {@link RuntimeException} when the bytes are no record of this kind. */
+    static SchemaRecord read(String kind, byte[] fields) {
+        ByteReader in = new ByteReader(fields);
+        SchemaRecord record = switch (kind) {
+            case SCHEMA_ADDED -> new SchemaAdded(in.integer(), readContent(in));
+            case VERSION_ADDED -> new VersionAdded(in.text(), in.integer(), in.integer(), in.number());
+            case VERSIONS_DELETED -> new VersionsDeleted(in.text(), readNumbers(in), in.integer() != 0);
+            case SETTINGS_CHANGED ->
+                new SettingsChanged(
+                        in.text(),
+                        new SchemaSettings(
+                                in.optional().map(CompatibilityLevel::valueOf),
+                                in.optional().map(Boolean::valueOf),
+                                in.optional().map(SchemaMode::valueOf)));
+            case IDS_USED -> new IdsUsed(in.integer(), in.integer(), in.integer());
+            case ID_RETIRED -> new IdRetired(in.integer(), in.text());
+            case VERSION_USED -> new VersionUsed(in.text(), in.integer());
+            default ->
+                throw new IllegalArgumentException(
+                        "the schema registry has no record of the kind '" + Printable.text(kind) + "'");
+        };
+        in.end();
+        return record;
+    }
+
+    private static SchemaContent readContent(ByteReader in) {
+        String type = in.text();
+        String text = in.text();
+        String identity = in.text();
+        String normalizedIdentity = in.text();
+        List<SchemaDefinition.Reference> references = new ArrayList<>();
+        List<Integer> ids = new ArrayList<>();
+        for (int left = in.length(); left > 0; left--) {
+            references.add(new SchemaDefinition.Reference(in.text(), in.text(), in.integer()));
+            ids.add(in.integer());
+        }
+        return new SchemaContent(new SchemaDefinition(type, text, references), identity, normalizedIdentity, ids);
+    }
+
+    private static List<Integer> readNumbers(ByteReader in) {
+        List<Integer> numbers = new ArrayList<>();
+        for (int left = in.length(); left > 0; left--) {
+            numbers.add(in.integer());
+        }
+        return numbers;
+    }
+}

@@ -1,0 +1,54 @@
+package io.gokafka.broker.feature.schema.state;
+
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.broker.codec.ByteWriter;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A parsed schema, as far as the registry stores it.
+ *
+ * @param definition with the text that the format prints, and with numbers for the versions of all references
+ * @param identity equal for all spellings of the text
+ * @param normalizedIdentity the identity of the normalized text
+ * @param referenceIds the ids of the definition's references, in their order
+ */
+public record SchemaContent(
+        SchemaDefinition definition, String identity, String normalizedIdentity, List<Integer> referenceIds) {
+    public SchemaContent {
+        referenceIds = List.copyOf(referenceIds);
+    }
+
+    /** A digest of what an id stands for. The order of the references does not count. Digests are stored, so this never changes. */
+    public String meaning() {
+        ByteWriter all = new ByteWriter().text(definition.type()).text(identity);
+        referencesByName().forEach((name, target) -> all.text(name).text(target));
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(all.toBytes()));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /** Whether both are the same schema. Equal texts count too, as an upgraded library may compute another identity. */
+    public boolean matches(SchemaContent other, boolean normalize) {
+        return (identity.equals(other.identity)
+                        || (normalize && normalizedIdentity.equals(other.normalizedIdentity))
+                        || definition.text().equals(other.definition.text()))
+                && definition.type().equals(other.definition.type())
+                && referencesByName().equals(other.referencesByName());
+    }
+
+    private SortedMap<String, String> referencesByName() {
+        SortedMap<String, String> byName = new TreeMap<>();
+        for (int i = 0; i < referenceIds.size(); i++) {
+            SchemaDefinition.Reference reference = definition.references().get(i);
+            byName.put(reference.name(), referenceIds.get(i) + " " + reference.version() + " " + reference.subject());
+        }
+        return byName;
+    }
+}

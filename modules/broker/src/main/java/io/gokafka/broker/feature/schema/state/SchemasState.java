@@ -1,0 +1,255 @@
+package io.gokafka.broker.feature.schema.state;
+
+import io.gokafka.api.record.Record;
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.SchemaSettings;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.feature.contract.SchemaUsage;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.ReplicatedState;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The schemas, subjects and settings of the registry.
+ *
+ * <p>Threading: for the thread of its state machine. {@link #published} is for any thread.
+ */
+public final class SchemasState implements ReplicatedState {
+    /** The internal topic. It has one partition. */
+    public static final String TOPIC = "__schemas";
+
+    private record VersionKey(String subject, int version) {}
+
+    private final NavigableMap<String, Subject> subjects = new TreeMap<>();
+    private final Map<String, SchemaSettings> settings = new TreeMap<>();
+    private final Map<Integer, Map<VersionKey, SchemaVersion>> versionsById = new HashMap<>();
+    private final Map<VersionKey, Set<Integer>> referrers = new HashMap<>();
+    private final Set<Integer> unpublished = new HashSet<>();
+    private final Map<Integer, DescribeSchema.Result> published = new ConcurrentHashMap<>();
+    private SchemaIds ids = new SchemaIds();
+    private int versionCount;
+    private long bytes;
+
+    /** The topic is not created below this level. */
+    @Override
+    public FeatureLevel level() {
+        return FeatureLevel.SCHEMAS;
+    }
+
+    /** The schemas by id. */
+    public SchemaIds ids() {
+        return ids;
+    }
+
+    /** The subjects by name, also those whose versions are all softly deleted. */
+    public NavigableMap<String, Subject> subjects() {
+        return Collections.unmodifiableNavigableMap(subjects);
+    }
+
+    /** A subject, also one whose versions are all softly deleted. */
+    public Optional<Subject> subject(String name) {
+        return Optional.ofNullable(subjects.get(name));
+    }
+
+    /** What is set for this very subject, or for {@link SchemaSettings#REGISTRY}. */
+    public SchemaSettings settings(String subject) {
+        return settings.getOrDefault(subject, SchemaSettings.NONE);
+    }
+
+    /** The versions that have an id, also softly deleted ones. */
+    public Collection<SchemaVersion> versionsOf(int id) {
+        return Collections.unmodifiableCollection(
+                versionsById.getOrDefault(id, Map.of()).values());
+    }
+
+    /** The versions whose schemas reference a version, also softly deleted ones. */
+    public Stream<SchemaVersion> referrersOf(SchemaVersion target) {
+        return referrers.getOrDefault(keyOf(target), Set.of()).stream().flatMap(id -> versionsOf(id).stream());
+    }
+
+    /** How much the registry holds. */
+    public SchemaUsage.Figures figures() {
+        return new SchemaUsage.Figures(subjects.size(), versionCount, ids.count(), bytes);
+    }
+
+    /** A schema as of the last {@link #publish}. For any thread; never waits. */
+    public Optional<DescribeSchema.Result> published(int id) {
+        return Optional.ofNullable(published.get(id));
+    }
+
+    /** Shows the replayed changes to {@link #published}. An id with many versions is copied once here, and not for each record. */
+    public void publish() {
+        for (int id : unpublished) {
+            ids.find(id)
+                    .ifPresentOrElse(
+                            schema -> published.put(
+                                    id,
+                                    new DescribeSchema.Result(
+                                            id,
+                                            schema.definition(),
+                                            schema.dependencies(),
+                                            List.copyOf(versionsOf(id)))),
+                            () -> published.remove(id));
+        }
+        unpublished.clear();
+    }
+
+    @Override
+    public void replay(Record record) {
+        String kind = record.keyText();
+        byte[] fields = record.value();
+        if (kind == null || fields == null) {
+            throw new IllegalArgumentException("a record of " + TOPIC + " lacks its key or its value");
+        }
+        apply(SchemaCodec.read(kind, fields));
+    }
+
+    private void apply(SchemaRecord record) {
+        switch (record) {
+            case SchemaRecord.SchemaAdded r -> add(r);
+            case SchemaRecord.VersionAdded r -> add(r);
+            case SchemaRecord.VersionsDeleted r ->
+                r.versions().forEach(version -> delete(r.subject(), version, r.permanent()));
+            case SchemaRecord.SettingsChanged r -> change(r.subject(), r.settings());
+            case SchemaRecord.IdsUsed r -> ids.raise(r);
+            case SchemaRecord.IdRetired r -> ids.retire(r.id(), r.meaning());
+            case SchemaRecord.VersionUsed r ->
+                subject(r.subject()).orElseThrow().used(r.version());
+        }
+    }
+
+    private void add(SchemaRecord.SchemaAdded added) {
+        StoredSchema schema = ids.add(added.id(), added.content());
+        referencesOf(schema)
+                .forEach(target ->
+                        referrers.computeIfAbsent(target, _ -> new TreeSet<>()).add(schema.id()));
+        bytes += StoredSchema.bytesOf(schema.definition(), schema.dependencies().size());
+    }
+
+    private void add(SchemaRecord.VersionAdded added) {
+        String type = ids.get(added.id()).definition().type();
+        Subject subject = subjects.computeIfAbsent(added.subject(), _ -> new Subject());
+        if (subject.versions().containsKey(added.version())) {
+            throw new IllegalStateException("a record adds version " + added.version() + " of a subject a second time");
+        }
+        put(
+                subject,
+                new SchemaVersion(added.subject(), added.version(), added.id(), type, false, added.registeredAt()));
+        versionCount++;
+        bytes += StoredSchema.bytesOf(added.subject());
+    }
+
+    private void put(Subject subject, SchemaVersion version) {
+        subject.put(version);
+        versionsById
+                .computeIfAbsent(
+                        version.id(),
+                        _ -> new TreeMap<>(
+                                Comparator.comparing(VersionKey::subject).thenComparingInt(VersionKey::version)))
+                .put(keyOf(version), version);
+        unpublished.add(version.id());
+    }
+
+    private void delete(String name, int number, boolean permanent) {
+        Subject subject = subject(name).orElseThrow();
+        SchemaVersion old = Objects.requireNonNull(
+                subject.versions().get(number), "a record deletes a version that does not exist");
+        if (!permanent) {
+            put(subject, new SchemaVersion(name, number, old.id(), old.type(), true, old.registeredAt()));
+            return;
+        }
+        subject.remove(number);
+        if (subject.versions().isEmpty()) {
+            subjects.remove(name);
+        }
+        versionCount--;
+        bytes -= StoredSchema.bytesOf(name);
+        unpublished.add(old.id());
+        Objects.requireNonNull(versionsById.get(old.id())).remove(keyOf(old));
+        if (versionsOf(old.id()).isEmpty()) {
+            remove(ids.get(old.id()));
+        }
+    }
+
+    private void remove(StoredSchema schema) {
+        versionsById.remove(schema.id());
+        ids.remove(schema);
+        referencesOf(schema)
+                .forEach(target -> referrers.computeIfPresent(
+                        target, (_, users) -> users.remove(schema.id()) && users.isEmpty() ? null : users));
+        bytes -= StoredSchema.bytesOf(schema.definition(), schema.dependencies().size());
+    }
+
+    private void change(String subject, SchemaSettings changed) {
+        bytes -= settings.remove(subject) == null ? 0 : StoredSchema.bytesOf(subject);
+        if (!changed.equals(SchemaSettings.NONE)) {
+            settings.put(subject, changed);
+            bytes += StoredSchema.bytesOf(subject);
+        }
+    }
+
+    private static Stream<VersionKey> referencesOf(StoredSchema schema) {
+        return schema.definition().references().stream().map(each -> new VersionKey(each.subject(), each.version()));
+    }
+
+    private static VersionKey keyOf(SchemaVersion version) {
+        return new VersionKey(version.subject(), version.version());
+    }
+
+    @Override
+    public byte[] image() {
+        ByteWriter image = new ByteWriter();
+        Consumer<SchemaRecord> out = record -> {
+            ByteWriter fields = new ByteWriter();
+            image.text(SchemaCodec.write(record, fields)).bytes(fields.toBytes());
+        };
+        ids.describe(out);
+        subjects.forEach((name, subject) -> {
+            subject.versions().values().forEach(each -> {
+                out.accept(new SchemaRecord.VersionAdded(name, each.version(), each.id(), each.registeredAt()));
+                if (each.deleted()) {
+                    out.accept(new SchemaRecord.VersionsDeleted(name, List.of(each.version()), false));
+                }
+            });
+            out.accept(new SchemaRecord.VersionUsed(name, subject.lastVersion()));
+        });
+        settings.forEach((subject, set) -> out.accept(new SchemaRecord.SettingsChanged(subject, set)));
+        return image.text("").toBytes();
+    }
+
+    @Override
+    public void restore(byte[] image) {
+        unpublished.addAll(published.keySet());
+        ids = new SchemaIds();
+        subjects.clear();
+        settings.clear();
+        versionsById.clear();
+        referrers.clear();
+        versionCount = 0;
+        bytes = 0;
+        if (image.length > 0) {
+            ByteReader in = new ByteReader(image);
+            for (String kind = in.text(); !kind.isEmpty(); kind = in.text()) {
+                apply(SchemaCodec.read(kind, in.bytes()));
+            }
+            in.end();
+        }
+    }
+}

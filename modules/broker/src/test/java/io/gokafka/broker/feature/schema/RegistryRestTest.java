@@ -1,0 +1,235 @@
+package io.gokafka.broker.feature.schema;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.HostPort;
+import io.gokafka.broker.config.ConfigLoader;
+import io.gokafka.broker.config.IdentityKeys;
+import io.gokafka.broker.feature.BuiltInFeatures;
+import io.gokafka.broker.lifecycle.BrokerStartup;
+import io.gokafka.broker.lifecycle.RunningBroker;
+import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.tck.consensus.Await;
+import io.gokafka.tck.consensus.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The REST API of whole brokers in this process. */
+final class RegistryRestTest {
+    private static final String VERSIONS = "/subjects/a%2Fb/versions";
+
+    @TempDir
+    private Path folder;
+
+    private final Plugins plugins = Plugins.discover(List.of());
+    private final List<RunningBroker> brokers = new ArrayList<>();
+    private final List<Integer> raftPorts = List.of(FreePorts.next(), FreePorts.next());
+
+    @AfterEach
+    void close() {
+        brokers.forEach(RunningBroker::close);
+    }
+
+    /** The registry has one replica, so one broker forwards everything. */
+    @Test
+    void bothBrokersAnswerAsConfluentsClientsExpect() throws IOException {
+        RunningBroker first = start(0);
+        RunningBroker second = start(1);
+
+        assertEquals("200 []", call(second, "GET /subjects", ""));
+        assertError(40403, call(second, "GET /schemas/ids/1", ""));
+        assertError(42201, call(second, "POST " + VERSIONS, "{'schema':'nonsense'}"));
+        assertFalse(
+                http(first, BrokerInfo.HTTP, "GET /cluster", "").contains("__schemas"),
+                "questions and refusals create no topic");
+
+        for (RunningBroker broker : List.of(second, first)) {
+            assertEquals(
+                    "200 {'id':1}",
+                    call(
+                            broker,
+                            "POST " + VERSIONS + "?normalize=False",
+                            "{'schema':'{\\'type\\':\\'int\\'}','references':[]}"));
+            assertReads(broker);
+            assertSettings(broker);
+            assertRefusals(broker);
+        }
+        assertTrue(Stream.of(first, second)
+                .anyMatch(each ->
+                        http(each, BrokerInfo.HTTP, "GET /metrics", "").contains("gokafka_registry_versions 1\n")));
+
+        assertError(40405, call(second, "DELETE /subjects/a%2Fb?permanent=true", ""));
+        assertEquals("200 1", call(second, "DELETE " + VERSIONS + "/latest", ""));
+        assertEquals("200 []", call(first, "GET /subjects", ""));
+        assertEquals("200 ['a/b']", call(first, "GET /subjects?deletedOnly=true&subjectPrefix=:*:", ""));
+        assertEquals("200 {'schema':'\\'int\\''}", call(second, "GET /schemas/ids/1", ""));
+        assertEquals("200 [1]", call(second, "DELETE /subjects/a%2Fb?permanent=true", ""));
+        assertError(40403, call(second, "GET /schemas/ids/1", ""));
+
+        close();
+        assertEquals(3, auditedRegistrations(1), "one version, and two refused attempts");
+        assertEquals(1, auditedRegistrations(0), "one refused attempt; a repetition is no change");
+    }
+
+    private static void assertReads(RunningBroker broker) {
+        String version = "{'subject':'a/b','version':1,'id':1,'schema':'\\'int\\''}";
+        assertEquals("200 {'schema':'\\'int\\''}", call(broker, "GET //schemas/ids/1?subject=x&format=serialized", ""));
+        assertEquals("200 'int'", call(broker, "GET /schemas/ids/1/schema", ""));
+        assertEquals(
+                "200 [{'subject':'a/b','version':1}]",
+                call(broker, "GET /schemas/ids/1/versions?offset=0&limit=-1", ""));
+        assertEquals("200 ['a/b']", call(broker, "GET /schemas/ids/1/subjects", ""));
+        assertEquals("200 [" + version + "]", call(broker, "GET /schemas?latestOnly=true", ""));
+        assertEquals("200 []", call(broker, "GET /schemas?offset=1", ""));
+        assertEquals("200 ['AVRO','JSON','PROTOBUF']", call(broker, "GET /schemas/types", ""));
+        assertEquals("200 [1]", call(broker, "GET " + VERSIONS, ""));
+        assertEquals("200 " + version, call(broker, "GET " + VERSIONS + "/latest", ""));
+        assertEquals(
+                "200 " + version,
+                call(broker, "POST /subjects/a%2Fb", "{'schema':' \\'int\\' ','schemaType':'AVRO','metadata':null}"));
+        assertEquals("200 'int'", call(broker, "GET " + VERSIONS + "/-1/schema", ""));
+        assertEquals("200 []", call(broker, "GET " + VERSIONS + "/1/referencedby", ""));
+        assertEquals(
+                "200 {'is_compatible':true}",
+                call(broker, "POST /compatibility" + VERSIONS + "/1", "{'schema':'\\'long\\''}"));
+        String verdict = call(broker, "POST /compatibility" + VERSIONS + "?verbose=True", "{'schema':'\\'string\\''}");
+        assertTrue(
+                verdict.startsWith(
+                        "200 {'is_compatible':false,'messages':['the new schema cannot read the data of version 1"),
+                verdict);
+    }
+
+    private static void assertSettings(RunningBroker broker) {
+        assertEquals("200 {'compatibilityLevel':'BACKWARD'}", call(broker, "GET /config/", ""));
+        assertError(40408, call(broker, "GET /config/s", ""));
+        assertEquals("200 {'compatibilityLevel':'BACKWARD'}", call(broker, "GET /config/s?defaultToGlobal=true", ""));
+        assertEquals("200 {'compatibility':'FULL'}", call(broker, "PUT /config/s", "{'compatibility':'full'}"));
+        assertEquals("200 {'compatibilityLevel':'FULL'}", call(broker, "DELETE /config/s", ""));
+        assertEquals("200 {'mode':'READWRITE'}", call(broker, "GET /mode", ""));
+        assertError(40409, call(broker, "GET /mode/s", ""));
+        assertError(42205, call(broker, "PUT /mode", "{'mode':'IMPORT'}"));
+        assertEquals("200 {'mode':'IMPORT'}", call(broker, "PUT /mode/s", "{'mode':'IMPORT'}"));
+        assertEquals("200 {'mode':'IMPORT'}", call(broker, "DELETE /mode/s", ""));
+    }
+
+    private static void assertRefusals(RunningBroker broker) {
+        assertError(409, call(broker, "POST " + VERSIONS, "{'schema':'\\'string\\''}"));
+        assertError(40401, call(broker, "GET /subjects/none/versions", ""));
+        assertError(40402, call(broker, "GET " + VERSIONS + "/2", ""));
+        assertError(40403, call(broker, "POST /subjects/a%2Fb", "{'schema':'\\'long\\''}"));
+        assertError(42201, call(broker, "POST " + VERSIONS, "{'schema':{'type':'int'}}"));
+        assertError(42202, call(broker, "GET " + VERSIONS + "/0", ""));
+        assertError(42203, call(broker, "PUT /config", "{'compatibility':'SOME'}"));
+        assertError(42204, call(broker, "PUT /mode", "{}"));
+        assertError(
+                42205,
+                call(
+                        broker,
+                        "POST " + VERSIONS,
+                        "{'schema':'\\'int\\'','ruleSet':{'domainRules':[{'type':'ENCRYPT'}]}}"));
+        assertError(400, call(broker, "POST " + VERSIONS, "{"));
+        assertError(404, call(broker, "GET /associations/resources/-/orders", ""));
+        assertError(405, call(broker, "PUT /subjects", "{}"));
+        assertError(
+                40301,
+                call(
+                        broker,
+                        "POST " + VERSIONS,
+                        "{'schema':'\\'long\\''}",
+                        "Origin: http://page.example",
+                        "Content-Type: text/plain"));
+        assertError(40301, call(broker, "GET /subjects", "", "Host: page.example"));
+    }
+
+    @Test
+    void aRestartKeepsSchemasAndTheCounterOfIds() {
+        RunningBroker broker = start(0);
+        call(broker, "POST /subjects/kept/versions", "{'schema':'\\'int\\''}");
+        assertEquals("200 {'id':2}", call(broker, "POST /subjects/gone/versions", "{'schema':'\\'long\\''}"));
+        call(broker, "DELETE /subjects/gone", "");
+        call(broker, "DELETE /subjects/gone?permanent=true", "");
+        broker.close();
+
+        RunningBroker again = start(0);
+        assertEquals("200 'int'", call(again, "GET /schemas/ids/1/schema", ""));
+        assertEquals("200 {'id':3}", call(again, "POST /subjects/new/versions", "{'schema':'\\'string\\''}"));
+    }
+
+    private RunningBroker start(int number) {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "data-dir", folder.resolve("node" + number).toString(),
+                "raft-addr", "127.0.0.1:" + raftPorts.get(number),
+                "grpc-addr", "127.0.0.1:0",
+                "http-addr", "127.0.0.1:0",
+                "registry-addr", "127.0.0.1:0",
+                "transports", "grpc",
+                "default-replication-factor", "1",
+                "founding-wait", "0ms",
+                "shutdown-timeout", "0ms",
+                "audit-log", "audit.log"));
+        settings.put(IdentityKeys.ID.name(), "node" + number);
+        if (number > 0) {
+            settings.put(
+                    "join-addr",
+                    brokers.getFirst()
+                            .info()
+                            .endpoint(BrokerInfo.HTTP)
+                            .orElseThrow()
+                            .toString());
+        }
+        brokers.add(BrokerStartup.start(
+                ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, BuiltInFeatures.all(), "test"));
+        Await.result(brokers.getLast().ready());
+        return brokers.getLast();
+    }
+
+    private long auditedRegistrations(int number) throws IOException {
+        return Files.readAllLines(folder.resolve("node" + number).resolve("audit.log")).stream()
+                .filter(line -> line.contains("register a schema") && line.contains("a/b"))
+                .count();
+    }
+
+    private static void assertError(int code, String answer) {
+        assertTrue(
+                answer.startsWith(String.valueOf(code).substring(0, 3) + " {'error_code':" + code + ",'message':'"),
+                answer);
+    }
+
+    private static String call(RunningBroker broker, String request, String body, String... headers) {
+        return http(broker, BrokerInfo.REGISTRY, request, body, headers);
+    }
+
+    /** Returns the status and the body. Both bodies have single quotes for JSON's double quotes. */
+    private static String http(RunningBroker broker, String endpoint, String request, String body, String... headers) {
+        HostPort address = broker.info().endpoint(endpoint).orElseThrow();
+        String head = Stream.concat(
+                        Stream.of(request + " HTTP/1.0", "Content-Length: " + body.length()), Stream.of(headers))
+                .collect(Collectors.joining("\r\n", "", "\r\n\r\n"));
+        try (Socket socket = new Socket(address.host(), address.port())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write((head + body.replace('\'', '"')).getBytes(StandardCharsets.UTF_8));
+            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return answer.split(" ", 3)[1] + " "
+                    + answer.substring(answer.indexOf("\r\n\r\n") + 4).replace('"', '\'');
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
