@@ -61,9 +61,17 @@ const scenarios = {
     await open('Topics', topic);
     await see('order-999999');
     await inspect('messages');
+    await use('button', 'Older');
+    await see('order-999949');
+    await page.reload();
+    await page.evaluate(axe.source);
+    await see('order-999900');
+    await use('button', 'Newer');
+    await see('order-999950');
     await type('Search for', 'Needle\n');
     await see('Found 1 in 1,000,000 records');
-    await use('summary');
+    await use('button', 'Offset 329218 of partition 0');
+    assert.deepEqual(await page.locator('pre mark').allTextContents(), ['needle']);
     await see('"id": 9007199254740993,');
     await see('"item": "needle <img src=x');
     await inspect('search');
@@ -113,6 +121,7 @@ const scenarios = {
     await see('Wrote offset 0 of partition 1');
     await use('link', 'Settings');
     await type('Find a setting', 'retention');
+    await see('7 days');
     await use('button', 'Change retention.ms');
     await type('Value', '7654321\n');
     await see('7654321');

@@ -11,9 +11,12 @@ public final class TopicNames {
     /** The internal topic of committed offsets and group membership. */
     public static final String CONSUMER_OFFSETS = "__consumer_offsets";
 
-    /** This one, and what Apache Kafka has beside it: clients take these for internal by their names. */
+    /** The topic in which the coordinators of transactions keep their state. */
+    public static final String TRANSACTION_STATE = "__transaction_state";
+
+    /** These, and what Apache Kafka has beside them: clients take these for internal by their names. */
     private static final Set<String> INTERNAL =
-            Set.of(CONSUMER_OFFSETS, "__transaction_state", "__share_group_state", "__cluster", "__cluster_metadata");
+            Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, "__share_group_state", "__cluster", "__cluster_metadata");
 
     /** Earlier versions let clients create topics of these names. */
     private static final Set<String> RESERVED_LATER = Set.of("__schemas");

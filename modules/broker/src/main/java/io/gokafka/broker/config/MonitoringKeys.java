@@ -14,7 +14,9 @@ public final class MonitoringKeys {
         /** Also visitors without a login. */
         WRITE,
         /** There is no console. */
-        OFF
+        OFF,
+        /** As {@link #AUTO}, and also visitors without a login when {@code http-addr} is on loopback and no proxy is in between. */
+        LOOPBACK
     }
 
     /** Where the console shows records to visitors without a login. */
@@ -40,7 +42,7 @@ public final class MonitoringKeys {
             "console",
             ConsoleMode.AUTO,
             "The web console and its API at http-addr. auto: only logged-in users can make changes. write:"
-                    + " clients without a login can too, if they are admitted. read: nobody can.");
+                    + " clients without a login can too, if they are admitted. loopback: they can only on a loopback address, without a proxy; the default of 'gokafka cluster'. read: nobody can.");
 
     public static final ConfigKey<RecordsShown> CONSOLE_RECORDS = ConfigKey.choice(
             "console-records",

@@ -3,9 +3,12 @@ package io.gokafka.cli.command;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.SecurityMode;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.config.Installation;
+import io.gokafka.broker.config.MonitoringKeys;
 import io.gokafka.broker.config.PluginKeys;
+import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.config.TopicKeys;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -87,7 +90,7 @@ final class ClusterCommand implements Command {
         LocalCluster cluster = new LocalCluster(
                 launcher,
                 nodes,
-                further(invocation.terminal()),
+                further(invocation.terminal(), common),
                 invocation.terminal().err());
         invocation.stop().onStop(cluster::stop, Duration.ofSeconds(5));
         try {
@@ -143,7 +146,7 @@ final class ClusterCommand implements Command {
         }
     }
 
-    private List<String> further(Terminal terminal) {
+    private List<String> further(Terminal terminal, Settings common) {
         NameValue.parse("--set", settings); // a mistake is told once, not by each broker
         List<String> arguments = new ArrayList<>();
         if (config != null) {
@@ -151,6 +154,9 @@ final class ClusterCommand implements Command {
         }
         if (terminal.variable("GOKAFKA_DEBUG").isPresent()) {
             arguments.add("--debug");
+        }
+        if (!common.isSet(MonitoringKeys.CONSOLE) && common.get(SecurityKeys.MODE) == SecurityMode.OFF) {
+            arguments.addAll(List.of("--set", "console=loopback")); // the client ports on loopback allow as much
         }
         settings.forEach(setting -> arguments.addAll(List.of("--set", setting)));
         return arguments;

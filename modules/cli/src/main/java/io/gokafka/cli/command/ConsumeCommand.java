@@ -2,11 +2,13 @@ package io.gokafka.cli.command;
 
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.record.Record;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.schema.RecordDecoder;
+import io.gokafka.cli.text.Decoding;
 import io.gokafka.cli.text.RecordTemplate;
 import io.gokafka.cli.text.StartPosition;
 import io.gokafka.client.Consumer;
@@ -16,7 +18,9 @@ import io.gokafka.client.StartFrom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads records: of a partition, of all partitions of a topic, or as a member of a group. */
@@ -77,6 +81,9 @@ final class ConsumeCommand implements Command {
     private boolean decode;
 
     @ParametersDelegate
+    private final FilterOptions filter = new FilterOptions();
+
+    @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @ParametersDelegate
@@ -89,11 +96,18 @@ final class ConsumeCommand implements Command {
         Optional<StartPosition> start = start();
         checkTogether(start);
         LateClient late = new LateClient(connection, invocation, Duration.ofSeconds(30));
-        RecordSink sink = sink(invocation, new RecordDecoder(late::codec));
+        RecordDecoder decoder = new RecordDecoder(late::codec);
+        Predicate<Record> wanted = filter.wanted(group != null, decode ? decoder::decode : _ -> Decoding.PLAIN);
+        List<OffsetRange> ranges =
+                filter.ranges(start.isPresent() || target.partition().isPresent(), group != null, follow);
+        RecordSink sink = sink(invocation, decoder);
         try (GokafkaClient client = late.get();
                 Consumer consumer = client.consumer(consumerConfig(start))) {
             Reading reading = new Reading(
-                    client, consumer, sink, new Reading.Plan(target, start, group != null, follow, isolation));
+                    client,
+                    consumer,
+                    sink,
+                    new Reading.Plan(target, start, group != null, follow, isolation, ranges, wanted));
             reading.begin(); // until then there is nothing to write out or to commit when it is stopped
             invocation.stop().onStop(reading::stop, Duration.ofSeconds(5));
             reading.run();

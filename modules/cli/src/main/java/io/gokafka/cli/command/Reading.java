@@ -1,6 +1,7 @@
 package io.gokafka.cli.command;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Record;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
@@ -11,10 +12,13 @@ import io.gokafka.client.ConsumerRecord;
 import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Reads records and hands them on, until the end that was there at the start, or until it is told to stop. For one thread. */
 final class Reading {
@@ -29,6 +33,7 @@ final class Reading {
     private final Plan plan;
     private final GroupCommits commits;
     private final Map<TopicPartition, Long> ends = new HashMap<>();
+    private final Set<TopicPartition> finished = new HashSet<>();
     private long assignedAt = System.nanoTime();
     private volatile boolean stopped;
 
@@ -40,13 +45,17 @@ final class Reading {
      * @param inGroup whether the consumer has a group
      * @param follow whether to go on at the end
      * @param isolation which records of transactions are wanted
+     * @param ranges the offsets to read instead of the target's partitions and the start; may be empty
+     * @param printed which of the records that are read are handed on
      */
     record Plan(
             TargetOptions.Target target,
             Optional<StartPosition> start,
             boolean inGroup,
             boolean follow,
-            Isolation isolation) {}
+            Isolation isolation,
+            List<OffsetRange> ranges,
+            Predicate<Record> printed) {}
 
     Reading(GokafkaClient client, Consumer consumer, RecordSink sink, Plan plan) {
         this.client = client;
@@ -87,6 +96,10 @@ final class Reading {
             consumer.subscribe(List.of(topic.name()), commits);
             return;
         }
+        if (!plan.ranges().isEmpty()) {
+            beginRanges(topic);
+            return;
+        }
         List<TopicPartition> partitions = partitions(topic);
         if (!plan.follow()) {
             partitions.forEach(this::end);
@@ -95,6 +108,21 @@ final class Reading {
         if (!plan.inGroup()) {
             seek(partitions, plan.start().orElseGet(StartPosition.Beginning::new));
         }
+    }
+
+    private void beginRanges(Metadata.Topic topic) {
+        Map<TopicPartition, OffsetRange> ranges = new LinkedHashMap<>();
+        for (OffsetRange range : plan.ranges()) {
+            if (range.partition() >= topic.partitions().size()) {
+                throw CliException.failed(TargetOptions.noPartition(topic, range.partition()));
+            }
+            ranges.put(new TopicPartition(topic.name(), range.partition()), range);
+        }
+        consumer.assign(ranges.keySet());
+        ranges.forEach((partition, range) -> {
+            ends.put(partition, Math.min(end(partition) - 1, range.last().orElse(Long.MAX_VALUE)) + 1);
+            seekTo(List.of(partition), range.first());
+        });
     }
 
     private List<TopicPartition> partitions(Metadata.Topic topic) {
@@ -136,7 +164,10 @@ final class Reading {
 
     private void hand(ConsumerRecord record) {
         boolean wanted = plan.follow() || record.offset() < end(record.topicPartition());
-        if (wanted && !sink.isFull()) {
+        if (!wanted && !plan.ranges().isEmpty() && finished.add(record.topicPartition())) {
+            consumer.seekToEnd(List.of(record.topicPartition())); // the rest of the partition may be large
+        }
+        if (wanted && !sink.isFull() && plan.printed().test(record.record())) {
             sink.write(record);
             commits.handed(record);
         }

@@ -1,5 +1,6 @@
 // The frame around all pages: the login, the navigation, and which page an address shows.
 import { html, render, Session, useEffect, useState } from './lib.js';
+import { address } from './address.js';
 import { call, changed, useApi } from './api.js';
 import { Field, Form } from './forms.js';
 import { Links, Loaded, Title } from './ui.js';
@@ -7,22 +8,18 @@ import { Access } from './pages/access.js';
 import { Broker, Brokers } from './pages/brokers.js';
 import { Group, Groups } from './pages/groups.js';
 import { Overview } from './pages/overview.js';
+import { Quotas } from './pages/quotas.js';
+import { Schemas, Subject } from './pages/schemas.js';
 import { Topic, Topics } from './pages/topics.js';
+import { Transaction, Transactions } from './pages/transactions.js';
 
 const NotFound = () => html`<${Title} text="No such page" /><p>There is nothing at this address. <a href="#/">Go to the first page.</a></p>`;
 
 /** By the first part of the address: the page of all, and that of one by its name. */
 const PAGES = new Map([
   ['', [Overview]], ['topics', [Topics, Topic]], ['groups', [Groups, Group]], ['brokers', [Brokers, Broker]], ['access', [Access]], ['login', [Login]],
+  ['schemas', [Schemas, Subject]], ['transactions', [Transactions, Transaction]], ['quotas', [Quotas]],
 ]);
-
-function address() {
-  try {
-    return location.hash.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
-  } catch {
-    return ['?'];
-  }
-}
 
 function Login() {
   const logIn = async ({ user, password }) => {
@@ -61,7 +58,10 @@ function Header({ session, section }) {
     session.seesCluster && ['Overview', '#/'],
     ['Topics', '#/topics'],
     ['Groups', '#/groups'],
+    ['Schemas', '#/schemas'],
+    ['Transactions', '#/transactions'],
     session.seesCluster && ['Brokers', '#/brokers'],
+    session.seesCluster && ['Quotas', '#/quotas'],
     session.seesCluster && isSecured && ['Access', '#/access'],
   ].filter(Boolean);
   return html`

@@ -16,9 +16,41 @@ export const span = known(seconds => {
   return seconds < 5400 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3600).toFixed(1)} h`;
 });
 
+const TIMES = [[86400000, 'd', 'day'], [3600000, 'h', 'hour'], [60000, 'm', 'minute'], [1000, 's', 'second']];
+const SIZES = [[2 ** 40, 'TiB'], [2 ** 30, 'GiB'], [2 ** 20, 'MiB'], [2 ** 10, 'KiB']];
+
+const rounded = value => value.toLocaleString('en', { maximumFractionDigits: 2 });
+
+/** The milliseconds of a setting. */
+export function duration(millis) {
+  const [unit, , noun] = TIMES.find(([unit]) => millis >= unit) ?? [];
+  return unit ? `${rounded(millis / unit)} ${noun}${millis === unit ? '' : 's'}` : `${millis} ms`;
+}
+
+/** The bytes of a setting, in the units that settings take. */
+export function size(value) {
+  const [unit, name] = SIZES.find(([unit]) => value >= unit) ?? [1, 'B'];
+  return `${rounded(value / unit)} ${name}`;
+}
+
+/** The shortest exact form of a number's text that the broker reads. */
+const exact = units => text => {
+  const [unit, name] = (Number.isSafeInteger(Number(text)) && text > 0 && units.find(([unit]) => text % unit === 0)) || [];
+  return unit ? `${text / unit}${name}` : text;
+};
+export const durationInput = exact(TIMES);
+export const sizeInput = exact(SIZES);
+
+export const formatName = format => (format === 'JSON' ? 'JSON Schema' : format[0] + format.slice(1).toLowerCase());
+
 /** In local time. Sweden writes dates as ISO 8601 does. */
 export const clock = millis => new Date(millis).toLocaleTimeString('sv');
 export const time = millis => (millis < 0 ? 'no time' : `${new Date(millis).toLocaleString('sv')}.${String(millis % 1000).padStart(3, '0')}`);
+
+export const day = millis => new Date(millis).toLocaleString('sv').slice(0, -3);
+
+/** A time of ISO 8601 as a field for a local time takes it. */
+export const localTime = text => new Date(text).toLocaleString('sv').replace(' ', 'T');
 
 export const sentence = text => text.trim().replace(/^./, first => first.toUpperCase()).replace(/(?<![.?!])$/, '.');
 

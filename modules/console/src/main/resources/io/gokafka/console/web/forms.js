@@ -1,7 +1,7 @@
 // Forms and dialogs. Fields keep their own values, so what was typed outlasts errors and refreshes.
 import { html, Session, useContext, useId, useLayoutEffect, useRef, useState } from './lib.js';
 import { changed } from './api.js';
-import { sentence } from './format.js';
+import { sentence, visible } from './format.js';
 import { Problem } from './ui.js';
 
 export const valuesOf = form => Object.fromEntries(new FormData(form));
@@ -77,19 +77,24 @@ export function Change({ label, title = label, submit = label, primary, action, 
       </dialog>`}`;
 }
 
-/** Copies what `text` makes of the form around it, and shows it: a page without https has no clipboard. */
-export function CopyCommand({ text }) {
+/** Copies what `text` makes of the form around it. The text is shown with `shown`, and on a page without https, which has no clipboard. */
+export function Copy({ label, text, shown }) {
+  const { tell } = useContext(Session);
   const [{ line, copied, error }, setState] = useState({});
   const copy = async ({ target }) => {
     try {
-      const line = text(target.form ? valuesOf(target.form) : {});
-      setState({ line, copied: await navigator.clipboard?.writeText(line).then(() => true, () => false) });
+      const line = await text(target.form ? valuesOf(target.form) : {});
+      const copied = await navigator.clipboard?.writeText(line).then(() => true, () => false);
+      setState(copied && !shown ? {} : { line, copied });
+      if (copied && !shown) tell('Copied.');
     } catch (error) {
       setState({ error });
     }
   };
   return html`
-    <button type="button" onClick=${copy}>Copy as command</button>
+    <button type="button" onClick=${copy}>${label}</button>
     <${Problem} error=${error} />
-    ${line && html`<small role="status">${copied ? 'Copied:' : 'Select and copy:'}</small><pre>${line}</pre>`}`;
+    ${line && html`<div class="copied"><small role="status">${copied ? 'Copied:' : 'Select and copy:'}</small><pre>${visible(line)}</pre></div>`}`;
 }
+
+export const CopyCommand = ({ text }) => html`<${Copy} label="Copy as command" text=${text} shown />`;

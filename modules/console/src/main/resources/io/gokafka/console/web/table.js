@@ -1,5 +1,6 @@
 // Tables, and lists that the broker searches, sorts and pages.
-import { html, useEffect, useState } from './lib.js';
+import { html, useEffect, useLayoutEffect, useState } from './lib.js';
+import { currentQuery, withQuery } from './address.js';
 import { useApi } from './api.js';
 import { count } from './format.js';
 import { Check, Field } from './forms.js';
@@ -31,19 +32,29 @@ export function Table({ label, columns: [[title, name], ...columns], rows, id = 
 
 export const partitionName = row => `${row.topic}-${row.partition}`;
 
-/** `search` labels a search field, `sorts` are the orders, and `flag` is the name and label of a checkbox. */
-export function List({ from, query, search, sorts, flag, empty, ...table }) {
-  const [chosen, setChosen] = useState({ offset: 0 });
-  const state = useApi(from, { ...query, ...chosen, limit: PAGE });
+/**
+ * `search` labels a search field, `sorts` are the orders, and `flag` is the name and label of a checkbox. With `inAddress`, the page's address
+ * keeps these choices. `above` shows something of the whole answer, and `every` is the time between two refreshes.
+ */
+export function List({ from, query, search, sorts, flag, empty, inAddress, above, every, ...table }) {
+  const [chosen, setChosen] = useState(() => {
+    const kept = inAddress ? currentQuery() : {};
+    return { ...kept, offset: Number(kept.offset) || 0 };
+  });
+  const state = useApi(from, { ...query, ...chosen, limit: PAGE }, every);
+  useLayoutEffect(() => {
+    if (inAddress) history.replaceState(null, '', withQuery({ ...chosen, offset: chosen.offset || null }));
+  }, [chosen]);
   const choose = ({ target }) => setChosen(old => ({ ...old, offset: 0, [target.name]: target.type === 'checkbox' ? target.checked : target.value }));
   return html`
     ${search && html`
       <div class="row controls" onInput=${choose}>
-        <${Field} label=${search} name="search" type="search" />
-        ${sorts && html`<${Field} label="Sort by" name="sort" options=${sorts} />`}
-        ${flag && html`<${Check} name=${flag[0]} label=${flag[1]} />`}
+        <${Field} label=${search} name="search" type="search" value=${chosen.search ?? ''} />
+        ${sorts && html`<${Field} label="Sort by" name="sort" options=${sorts} value=${chosen.sort ?? Object.keys(sorts)[0]} />`}
+        ${flag && html`<${Check} name=${flag[0]} label=${flag[1]} checked=${!!chosen[flag[0]]} />`}
       </div>`}
     <${Loaded} state=${state}>${page => html`
+      ${above?.(page)}
       ${page.total ? html`<${Table} rows=${page.items} ...${table} />` : html`<p class="card quiet">${chosen.search ? 'Nothing has this in its name.' : empty}</p>`}
       <${Pager} total=${page.total} offset=${chosen.offset} go=${offset => setChosen({ ...chosen, offset })} />`}
     <//>`;

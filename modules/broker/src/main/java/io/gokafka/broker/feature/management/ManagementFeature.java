@@ -6,6 +6,7 @@ import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.Security;
@@ -21,6 +22,7 @@ import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.management.console.Backend;
 import io.gokafka.broker.feature.management.console.ClusterRequests;
+import io.gokafka.broker.feature.management.console.SchemaCache;
 import io.gokafka.broker.feature.management.console.Site;
 import io.gokafka.broker.feature.management.incident.IncidentWatch;
 import io.gokafka.broker.feature.management.incident.PauseWatch;
@@ -28,9 +30,12 @@ import io.gokafka.broker.feature.management.metrics.IncidentMetrics;
 import io.gokafka.broker.feature.management.metrics.LogLevels;
 import io.gokafka.broker.feature.management.metrics.Meters;
 import io.gokafka.broker.feature.management.metrics.MetricsPage;
+import io.gokafka.broker.feature.management.survey.ClientConcerns;
 import io.gokafka.broker.feature.management.survey.Denials;
 import io.gokafka.broker.feature.management.survey.LocalUsage;
+import io.gokafka.broker.feature.management.survey.Survey;
 import io.gokafka.broker.feature.management.survey.Surveyor;
+import io.gokafka.broker.feature.management.survey.TransactionSurvey;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.BrokerSecurity;
@@ -116,12 +121,18 @@ public final class ManagementFeature implements BrokerFeature {
             context.addJob(incidents.job());
             context.addJob(pauses.job());
 
+            ClientConcerns concerns = new ClientConcerns(
+                    surveyor.history(),
+                    new TransactionSurvey(kernel.metadata()::image, kernel.directory()::brokers, kernel.peers()),
+                    clock);
+
             RequestRouter router = context.requests();
             router.addBlocking(DescribeUsage.class, (_, _) -> usage.describe());
-            router.addBlocking(
-                    DescribeStatus.class,
-                    (_, client) ->
-                            new Denials(security.ports().rights(), client).status(surveyor.fresh(STATUS_TIMEOUT)));
+            router.addBlocking(DescribeStatus.class, (_, client) -> {
+                Denials denials = new Denials(security.ports().rights(), client);
+                Survey survey = surveyor.fresh(STATUS_TIMEOUT);
+                return ClientConcerns.added(denials.status(survey), concerns.of(survey, denials));
+            });
             router.addBlocking(AlterLogLevels.class, (request, _) -> levels.alter(request));
 
             MetricsPage metrics = new MetricsPage(
@@ -134,10 +145,17 @@ public final class ManagementFeature implements BrokerFeature {
                     context.find(SchemaUsage.class),
                     new IncidentMetrics(
                             incidents, pauses, groups, kernel.directory().otherClusters()));
-            context.addRoutes(new Site(settings, backend(kernel, surveyor, clock), metrics)::answer);
+            SchemaCache schemas =
+                    new SchemaCache(context.find(SchemaFormats.class).orElseThrow());
+            context.addRoutes(new Site(settings, backend(kernel, surveyor, clock, concerns, schemas), metrics)::answer);
         }
 
-        private Backend backend(KernelServices kernel, Surveyor surveyor, InstantSource clock) {
+        private Backend backend(
+                KernelServices kernel,
+                Surveyor surveyor,
+                InstantSource clock,
+                ClientConcerns concerns,
+                SchemaCache schemas) {
             BrokerSecurity security = kernel.security();
             Requests cluster = new ClusterRequests(
                     kernel.self(), meters.watch(kernel.router()), kernel.directory(), kernel.peers());
@@ -148,7 +166,9 @@ public final class ManagementFeature implements BrokerFeature {
                     surveyor,
                     kernel.metadata()::image,
                     kernel.directory(),
-                    clock);
+                    clock,
+                    concerns,
+                    schemas);
         }
     }
 }

@@ -1,6 +1,7 @@
 // The list of consumer groups, and one group with its lag, members and reset.
 import { html, useState } from '../lib.js';
 import { call, path, useApi } from '../api.js';
+import { recordLink } from '../address.js';
 import { count, plural, visible } from '../format.js';
 import { Change, Field } from '../forms.js';
 import { List, Pager, partitionName, Table } from '../table.js';
@@ -17,13 +18,13 @@ export const GroupList = list => html`
     ['Group', group => html`<a href=${path`#/groups/${group.name}`}>${visible(group.name) || '(no name)'}</a>`],
     ['State', State],
     ['Members', group => count(group.members), 'right'],
-    ['Lag', group => count(group.lag), 'right'],
+    ['Lag', group => html`${group.growing && html`<${Badge} kind="warn">growing<//> `}${count(group.lag)}`, 'right'],
     ['Topics', group => some(group.topics, group.topicCount), 'wide'],
   ]} />`;
 
 export const Groups = () => html`
   <${Title} text="Groups" />
-  <${GroupList} search="Find a group" sorts=${{ name: 'Name', lag: 'Lag', members: 'Members' }}
+  <${GroupList} search="Find a group" sorts=${{ name: 'Name', lag: 'Lag', members: 'Members' }} inAddress
     empty="There is no group to show yet. A group appears when a consumer joins it." />`;
 
 export function Group({ name }) {
@@ -42,18 +43,24 @@ export function Group({ name }) {
     <${Loaded} state=${state}>${group => html`
       <p class="quiet">${State(group)} ${plural(group.members, 'member')} · ${group.type} protocol</p>
       <${Chart} title="Lag, in records" points=${group.history} format=${count} />
-      <${Offsets} at=${at} />
+      <${Offsets} at=${at} name=${name} />
       <${Members} at=${at} />`}
     <//>`;
 }
 
-const Offsets = ({ at }) => html`
+/** The lag links to the record that the group reads next. */
+const Lag = (row, group) => (row.lag > 0 ? html`
+  <a href=${recordLink(row.topic, row.partition, row.next, group)} title="Show the record at which the group stands"
+    aria-label="${count(row.lag)} behind in ${partitionName(row)}: show the next record">${count(row.lag)}</a>` : count(row.lag));
+
+const Offsets = ({ at, name }) => html`
   <${Section} title="Lag by partition">
-    <${List} label="Lag by partition" from="${at}/offsets" id=${partitionName} empty="The group has committed no offset." columns=${[
+    <${List} label="Lag by partition" from="${at}/offsets" search="Find a topic" sorts=${{ name: 'Name', lag: 'Lag' }}
+      id=${partitionName} empty="The group has committed no offset." columns=${[
       ['Partition', row => html`<a href=${path`#/topics/${row.topic}`}>${partitionName(row)}</a>`],
       ['Committed', row => count(row.offset), 'right'],
       ['End', row => count(row.end), 'right'],
-      ['Lag', row => count(row.lag), 'right'],
+      ['Lag', row => Lag(row, name), 'right'],
       ['Read by', row => row.clientId && visible(row.clientId), 'wide'],
     ]} />
   <//>`;
@@ -71,9 +78,9 @@ const Members = ({ at }) => html`
 /** The first submit makes the preview, and the second one sets what it shows. */
 function Reset({ at, topics }) {
   const [{ preview, to = 'start' }, setState] = useState({});
-  const act = async ({ topic, time }) => {
+  const act = async ({ topic, partition, time, offset }) => {
     if (!preview) {
-      const found = await call('GET', `${at}/reset`, { topic, to: time ? new Date(time).toISOString() : to });
+      const found = await call('GET', `${at}/reset`, { topic, partition, to: offset ?? (time ? new Date(time).toISOString() : to) });
       return setState(now => (now.to ?? 'start') === to ? { to, preview: found } : now);
     }
     await call('PUT', `${at}/offsets`, preview);
@@ -82,10 +89,12 @@ function Reset({ at, topics }) {
   return html`
     <${Change} label="Reset offsets" submit=${preview ? 'Reset' : 'Preview'} primary action=${act}
       onInput=${({ currentTarget }) => setState({ to: currentTarget.to.value })} onClose=${() => setState({})}>
-      <${Field} label="To" name="to" options=${{ start: 'The start', end: 'The end', time: 'A time' }} />
+      <${Field} label="To" name="to" options=${{ start: 'The start', end: 'The end', time: 'A time', offset: 'An offset' }} />
+      ${to === 'offset' && html`<${Field} label="Offset" name="offset" inputmode="numeric" required hint="The group reads this offset next." />`}
       ${to === 'time' && html`<${Field} label="Local time" name="time" type="datetime-local" step="1" required />`}
       <${Field} label="Topic" name="topic" list="read-topics" hint="Empty is all that the group has offsets of." />
       <datalist id="read-topics">${topics.map(topic => html`<option value=${topic} />`)}</datalist>
+      <${Field} label="Partition" name="partition" inputmode="numeric" hint="Empty is all partitions of the topic." />
       ${preview && html`<${Preview} ...${preview} />`}
     <//>`;
 }

@@ -1,113 +1,133 @@
-// Reading, searching and writing the records of a topic.
-import { html, Session, useContext, useEffect, useRef, useState } from '../lib.js';
-import { call, path } from '../api.js';
-import { command, count, pairs, plural, sentence, span } from '../format.js';
-import { Change, Check, CopyCommand, Field, valuesOf } from '../forms.js';
+// Reading and searching the records of a topic. The address holds the query and the page.
+import { html, Session, useContext, useLayoutEffect, useRef, useState } from '../lib.js';
+import { useQuery, withQuery } from '../address.js';
+import { count, localTime, plural, sentence, span } from '../format.js';
+import { Check, CopyCommand, Field, valuesOf } from '../forms.js';
 import { Problem } from '../ui.js';
-import { Record } from './record.js';
-import { useScan } from './scan.js';
+import { download, pageCommand } from './export.js';
+import { GroupPosition } from './position.js';
+import { Records } from './record.js';
+import { isSearch, useScan } from './scan.js';
 
 const FROM = { newest: 'The newest', start: 'The start', offset: 'An offset', time: 'A time', end: 'Now' };
 const IN = { all: 'Anywhere', value: 'Values', key: 'Keys', headers: 'Headers' };
+const SIZES = { 20: '20', 50: '50', 200: '200' };
+const DEFAULTS = { from: 'newest', in: 'all', size: '50' };
+const NAMED_FAILURES = 8;
 
 export function Messages({ topic }) {
   const { noRecords } = useContext(Session);
   return noRecords ? html`<p class="notice warn">${sentence(noRecords)}</p>` : html`<${Reader} topic=${topic} />`;
 }
 
-const queryOf = ({ from, offset, time, ...rest }) => ({ ...rest, from: offset ?? (time ? new Date(time).toISOString() : from) });
-
 function Reader({ topic }) {
-  const scan = useScan(topic.name);
-  const isNewestFirst = scan.query.live || scan.query.from === 'newest';
-  return html`
-    <${Query} topic=${topic} start=${scan.start} />
+  const query = useQuery();
+  const scan = useScan(topic.name, query);
+  const pager = useRef();
+  const isNewestFirst = !!query.live || (query.from ?? 'newest') === 'newest';
+  const isLinked = query.partition && query.offset && !query.before && !query.after;
+  const records = isNewestFirst ? scan.records.toReversed() : scan.records;
+  const page = (opened, note) => html`
+    ${!note && html`<${Query} topic=${topic} query=${query} scan=${scan} />`}
     <${Problem} error=${scan.error} />
-    <${Progress} ...${scan} />
-    ${scan.records.length > 0 && html`
-      <div class="card full">
-        ${(isNewestFirst ? scan.records.toReversed() : scan.records).map(record =>
-          html`<${Record} key="${record.partition}@${record.offset}" topic=${topic.name} record=${record} />`)}
+    <${Failures} failures=${scan.failures} />
+    <div class="row" ref=${pager} tabindex="-1"><${Progress} query=${query} ...${scan} /><${Pages} query=${query} ...${scan} /></div>
+    ${records.length > 0 && html`
+      <${Records} topic=${topic.name} query=${query} records=${records} opened=${opened} note=${note} />
+      <div class="row">
+        <${Download} topic=${topic.name} records=${scan.records} />
+        <span class="grow" />
+        <${Pages} query=${query} ...${scan} onGo=${() => pager.current.focus()} />
       </div>`}`;
+  return query.group && query.partition
+    ? html`<${GroupPosition} topic=${topic.name} query=${query} scan=${scan}>${record => page(record, 'The group reads this record next')}<//>`
+    : page(isLinked ? records.find(record => String(record.offset) === query.offset) : undefined);
 }
 
-function Query({ topic, start }) {
+const fieldsOf = query => ({ ...DEFAULTS, ...query, time: query.time && localTime(query.time) });
+
+/** The options are folded away on a small screen, and on a page that a link to a record has opened. */
+function Query({ topic, query, scan }) {
   const session = useContext(Session);
-  const [from, setFrom] = useState('newest');
-  const form = useRef();
+  const [fields, setFields] = useState(() => fieldsOf(query));
+  const [isOpen, setOpen] = useState(() => !query.offset && matchMedia('(width > 56rem)').matches);
+  useLayoutEffect(() => setFields(fieldsOf(query)), [query]);
   const read = event => {
-    event?.preventDefault();
-    start(queryOf(valuesOf(form.current)));
+    event.preventDefault();
+    const { time, ...typed } = valuesOf(event.target);
+    const chosen = Object.fromEntries(Object.entries(typed).filter(([name, value]) => value !== DEFAULTS[name]));
+    const next = withQuery({ ...chosen, time: time && new Date(time).toISOString() });
+    if (next === location.hash) scan.read();
+    else location.hash = next;
   };
-  useEffect(() => {
-    read();
-    addEventListener('written', read);
-    return () => removeEventListener('written', read);
-  }, []);
-  const asCommand = fields => command(session, 'consume', {
-    topic: topic.name,
-    partition: fields.partition,
-    from: fields.from === 'newest' ? fields.live && 'end' : queryOf(fields).from,
-    follow: !!fields.live,
-    isolation: fields.committed && 'read_committed',
-  });
-  const searchesAll = () => from === 'newest' && setFrom('start');
+  const field = (label, name, more) => html`<${Field} label=${label} name=${name} value=${fields[name] ?? ''} ...${more} />`;
+  const check = (label, name, more) => html`<${Check} label=${label} name=${name} checked=${!!fields[name]} ...${more} />`;
   return html`
-    <form class="card stack" ref=${form} onSubmit=${read} aria-label="Which records">
+    <form class="card stack query" onSubmit=${read} onInput=${({ currentTarget }) => setFields(valuesOf(currentTarget))} aria-label="Which records">
       <div class="row controls">
-        <${Field} label="Search for" name="search" type="search" onInput=${searchesAll} />
-        <${Field} label="In" name="in" options=${IN} />
-        <${Field} label="Partition" name="partition" inputmode="numeric" placeholder="All ${topic.partitions}" />
-        <${Field} label="From" name="from" options=${FROM} value=${from} onInput=${({ target }) => setFrom(target.value)} />
-        ${from === 'offset' && html`<${Field} label="Offset" name="offset" inputmode="numeric" required />`}
-        ${from === 'time' && html`<${Field} label="Local time" name="time" type="datetime-local" step="1" required />`}
-      </div>
-      <div class="row">
-        <${Check} name="regex" label="Regular expression" />
-        <${Check} name="committed" label="Committed only" />
-        <${Check} name="live" label="Live" onChange=${() => form.current.requestSubmit()} />
+        ${field('Search for', 'search', { type: 'search' })}
+        ${field('Filter on fields', 'filter', { type: 'search', placeholder: 'customer.country = DE and total > 100' })}
         <button class="primary">Read</button>
-        <${CopyCommand} text=${asCommand} />
+        <button type="button" aria-expanded=${isOpen} onClick=${() => setOpen(!isOpen)}>Options</button>
+        ${check('Live', 'live', { onChange: ({ target }) => target.form.requestSubmit() })}
+      </div>
+      <div class="row controls options" hidden=${!isOpen} onInvalidCapture=${() => setOpen(true)}>
+        ${field('From', 'from', { options: FROM })}
+        ${fields.from === 'offset' && field('Offset', 'offset', { inputmode: 'numeric', required: true })}
+        ${fields.from === 'time' && field('Local time', 'time', { type: 'datetime-local', step: 1, required: true })}
+        ${field('Partition', 'partition', { inputmode: 'numeric', placeholder: `All ${topic.partitions}` })}
+        ${field('Search in', 'in', { options: IN })}
+        ${field('Page size', 'size', { options: SIZES })}
+        ${check('Regular expression', 'regex')}
+        ${check('Committed only', 'committed')}
+        <${CopyCommand} key=${scan.low} text=${() => pageCommand(session, topic.name, query, scan)} />
       </div>
     </form>`;
 }
 
-function Progress({ query, busy, cursor, records, found, scanned, left, secondsLeft, more, stop }) {
-  if (!cursor) return busy && html`<p class="quiet" aria-busy="true">Reading…</p>`;
-  const facts = [
-    query.search ? `Found ${count(found)} in ${plural(scanned, 'record')}` : plural(found, 'record'),
+function Failures({ failures }) {
+  const named = failures.slice(0, NAMED_FAILURES).map(failure => failure.partition).join(', ');
+  const others = failures.length > NAMED_FAILURES ? ` and ${count(failures.length - NAMED_FAILURES)} more` : '';
+  return failures.length > 0 && html`
+    <p class="notice warn" role="alert">The records of partition${failures.length > 1 && 's'} ${named}${others} are missing here. ${sentence(failures[0].message)}</p>`;
+}
+
+function Progress({ query, busy, high, records, found, scanned, left, secondsLeft, undecoded }) {
+  const isWorking = busy && left > 0;
+  const facts = high ? [
+    isSearch(query) ? `Found ${count(found)} in ${plural(scanned, 'record')}` : plural(found, 'record'),
     found > records.length && `the last ${records.length} are shown`,
-    left > 0 && `${count(left)} to go`,
-    busy && left > 0 && !query.live && `about ${span(secondsLeft)}`,
-    !left && (busy ? 'waiting for new ones' : 'up to the end'),
-  ];
+    isSearch(query) && undecoded > 0 && `${count(undecoded)} not decoded, and searched as bytes`,
+    isWorking && `${count(left)} to go`,
+    isWorking && !query.live && `about ${span(secondsLeft)}`,
+    busy && !left && 'waiting for new ones',
+  ] : [busy && 'Reading…'];
+  return html`
+    ${isWorking && html`<progress aria-label="Records read" max=${scanned + left} value=${scanned} />`}
+    <span class="quiet grow" role="status" aria-busy=${(busy && !high) || null}>${facts.filter(Boolean).join(' · ')}</span>`;
+}
+
+/** The buttons stay while a page is read, so that they keep the focus. */
+function Pages({ query, busy, low, high, older, newer, stop, onGo }) {
+  const { before, after, live, ...kept } = query;
+  const step = (text, offsets, cursor) => {
+    const possible = !busy && offsets > 0;
+    const go = () => {
+      location.hash = withQuery({ ...kept, ...cursor });
+      onGo?.();
+    };
+    return html`<button aria-disabled=${!possible} title=${possible ? `${plural(offsets, 'offset')}` : null} onClick=${() => possible && go()}>${text}</button>`;
+  };
   return html`
     <div class="row">
-      ${busy && left > 0 && html`<progress aria-label="Records read" max=${scanned + left} value=${scanned} />`}
-      <span class="quiet grow" role="status">${facts.filter(Boolean).join(' · ')}</span>
-      <button onClick=${busy ? stop : more}>${busy ? 'Stop' : 'Read on'}</button>
+      ${step('Older', older, { before: low })}${step('Newer', newer, { after: high })}
+      ${busy && high && html`<button onClick=${stop}>Stop</button>`}
     </div>`;
 }
 
-export function Write({ topic }) {
-  const session = useContext(Session);
-  const write = async ({ key, value, headers, partition, tombstone }) => {
-    const record = { partition, key: key || null, value: tombstone ? null : value, headers: pairs(headers).map(([name, value]) => ({ name, value })) };
-    const written = await call('POST', path`topics/${topic}/records`, record);
-    dispatchEvent(new Event('written'));
-    return `Wrote offset ${written.offset} of partition ${written.partition}.`;
-  };
-  const asCommand = ({ key, value, headers, partition, tombstone }) => {
-    if (tombstone || headers.includes(',')) throw new Error('the command takes neither a tombstone nor a comma in a header');
-    return command(session, 'produce', { topic, partition, key, headers: pairs(headers).map(pair => pair.join('=')).join(',') }, '--', value);
-  };
+function Download({ topic, records }) {
+  const [error, setError] = useState();
   return html`
-    <${Change} label="Write a record" submit="Write" primary action=${write}>
-      <${Field} label="Key" name="key" />
-      <${Field} label="Value" name="value" rows="5" />
-      <${Check} name="tombstone" label="A tombstone: no value at all" />
-      <${Field} label="Headers" name="headers" rows="2" hint="One NAME=VALUE on each line." />
-      <${Field} label="Partition" name="partition" inputmode="numeric" hint="Empty chooses it by the key." />
-      <div class="row"><${CopyCommand} text=${asCommand} /></div>
-    <//>`;
+    <button onClick=${() => download(topic, records).then(() => setError(), setError)}>Download as JSON lines</button>
+    <${Problem} error=${error} />`;
 }

@@ -1,7 +1,7 @@
 // The cluster at a glance.
 import { html } from '../lib.js';
-import { useApi } from '../api.js';
-import { byteRate, bytes, clock, count, plural, span } from '../format.js';
+import { path, useApi } from '../api.js';
+import { byteRate, bytes, clock, count, plural, span, visible } from '../format.js';
 import { Chart, Figures, Loaded, Section, Title } from '../ui.js';
 import { Table } from '../table.js';
 import { BrokerTable, Moves } from './brokers.js';
@@ -31,13 +31,19 @@ function LinkTable({ links }) {
   ]} />`;
 }
 
-function Cluster({ attention, balance, brokers, counts, history, links, moving, ...rest }) {
+/** Links to the groups and transactions that a sentence names. */
+const Named = ({ groups = [], transactions = [] } = {}) => [
+  ...groups.map(name => html` <a href=${path`#/groups/${name}`}>Show group ${visible(name)}.</a>`),
+  ...transactions.map(name => html` <a href=${path`#/transactions/${name}`}>Show transaction ${visible(name)}.</a>`),
+];
+
+function Cluster({ attention, balance, brokers, concerns, counts, history, links, moving, ...rest }) {
   const up = brokers.filter(broker => broker.info.alive).length;
   return html`
     ${attention.length ? html`
       <section class="notice ${counts.withoutLeader ? 'bad' : 'warn'}">
         <h2>Needs attention</h2>
-        <ul>${attention.map(text => html`<li>${text}</li>`)}</ul>
+        <ul>${attention.map(text => html`<li>${text}${Named(concerns.find(concern => concern.text === text))}</li>`)}</ul>
       </section>` : html`<p class="notice">All is well: every broker is up, and every partition has its leader and its replicas.</p>`}
     <${Figures} all=${[
       ['Brokers up', `${up} of ${brokers.length}`, up < brokers.length],

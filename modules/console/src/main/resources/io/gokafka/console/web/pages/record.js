@@ -1,63 +1,78 @@
-// One record: a line that opens to its key, value and headers.
+// The table of records. A row opens to the record's key, value and headers.
 import { html, Session, useContext, useState } from '../lib.js';
-import { call, path } from '../api.js';
-import { bytes, command, time, visible } from '../format.js';
-import { CopyCommand } from '../forms.js';
-import { Problem } from '../ui.js';
+import { recordLink, schemaLink } from '../address.js';
+import { bytes, formatName, sentence, time, visible } from '../format.js';
+import { Copy, CopyCommand } from '../forms.js';
+import { Badge, Problem } from '../ui.js';
+import { Brief, Content, isCut, marked, textOf } from './content.js';
+import { isWhole, jsonLine, recordCommand, whole } from './export.js';
+import { loadWhole } from './scan.js';
+import { WriteAgain } from './write.js';
 
-const MOST_INDENTED = 200000;
+/** `opened` is the record that is open at first, and `note` is a badge on that record. */
+export const Records = ({ topic, query, records, opened, note }) => html`
+  <div class="card full">
+    <table class="records" aria-label="Records">
+      <thead><tr>${['Offset', 'Partition', 'Time', 'Key', 'Value'].map(heading => html`<th scope="col">${heading}</th>`)}</tr></thead>
+      ${records.map(record => html`
+        <${Record} key="${record.partition}@${record.offset}" topic=${topic} query=${query} record=${record}
+          isOpened=${record === opened} note=${record === opened && note} />`)}
+    </table>
+  </div>`;
 
-const brief = (part, absent) => html`<code class=${part ? '' : 'quiet'}>${part ? (part.base64 ? 'base64 ' : '') + visible(part.text.slice(0, 200)) : absent}</code>`;
-
-export function Record({ topic, record }) {
-  const [open, setOpen] = useState(false);
+function Record({ topic, query, record, isOpened, note }) {
+  const [chosen, setChosen] = useState();
+  const open = chosen ?? isOpened;
+  const toggle = ({ target }) => (target.closest('button') || getSelection().isCollapsed) && setChosen(!open);
   return html`
-    <details onToggle=${({ target }) => setOpen(target.open)}>
-      <summary>
-        <span title="Partition and offset"><small>p${record.partition}</small> ${record.offset}</span>
-        <small>${time(record.timestamp)}</small>
-        ${brief(record.key, 'no key')}${brief(record.value, 'tombstone')}
-      </summary>
-      ${open && html`<${Whole} topic=${topic} listed=${record} />`}
-    </details>`;
+    <tbody class=${open ? 'open' : ''}>
+      <tr onClick=${toggle}>
+        <th scope="row"><button aria-expanded=${open} aria-label="Offset ${record.offset} of partition ${record.partition}">${record.offset}</button></th>
+        <td data-label="Partition">${record.partition}</td>
+        <td><small>${time(record.timestamp)}</small></td>
+        <td data-label="Key"><${Brief} part=${record.key} absent="no key" /></td>
+        <td data-label="Value">${record.value?.problem && html`<${Badge} kind="warn">not decoded<//> `}<${Brief} part=${record.value} absent="tombstone" /></td>
+      </tr>
+      ${open && html`<tr class="whole"><td colspan="5"><${Whole} topic=${topic} query=${query} listed=${record} note=${note} /></td></tr>`}
+    </tbody>`;
 }
 
-function Whole({ topic, listed }) {
+function Whole({ topic, query, listed, note }) {
   const session = useContext(Session);
   const [{ record = listed, error }, setLoaded] = useState({});
-  const place = { partition: listed.partition, from: listed.offset };
-  const load = () => call('GET', path`topics/${topic}/records`, { ...place, limit: 1 })
-    .then(({ records }) => setLoaded({ record: records.find(each => each.offset === listed.offset) }), error => setLoaded({ error }));
-  const parts = [['Key', record.key], ['Value', record.value], ...record.headers.map(header => [`Header ${visible(header.name)}`, header.value])];
+  const load = () => loadWhole(topic, listed, query).then(record => setLoaded({ record }), error => setLoaded({ error }));
   return html`
     <div class="stack">
-      ${parts.map(([label, part]) => html`
-        <p><small>${label}, ${part ? bytes(part.size) : 'none'}${part?.base64 && ', as Base64'}${part?.cut && ', only its beginning'}</small></p>
-        ${part && html`<pre>${indented(part.text) ?? visible(part.text)}</pre>`}`)}
+      ${note && html`<p><${Badge} kind="warn">${note}<//></p>`}
+      <${Part} label="Key" part=${record.key} />
+      <${Part} label="Value" part=${record.value} />
+      ${record.headers.map(header => html`<${Part} label=${['Header ', marked(header.name, header.hits)]} part=${header.value} />`)}
       ${record.headerCount > record.headers.length && html`<small>Only ${record.headers.length} of ${record.headerCount} headers are shown.</small>`}
       <${Problem} error=${error} />
       <div class="row">
-        ${record === listed && parts.some(([, part]) => part?.cut) && html`<button onClick=${load}>Load all of it</button>`}
-        <${CopyCommand} text=${() => command(session, 'consume', { topic, ...place, 'max-messages': 1 })} />
+        ${record === listed && !isWhole(record) && html`<button onClick=${load}>Load all of it</button>`}
+        <${WriteAgain} topic=${topic} listed=${record} />
+        ${record.value && html`
+          <${Copy} label=${record.value.base64 && !record.value.decoded ? 'Copy value as Base64' : 'Copy value'}
+            text=${async () => textOf((await whole(topic, record)).value)} />`}
+        <${Copy} label="Copy as JSON" text=${() => jsonLine(topic, record)} />
+        <${Copy} label="Copy link" text=${() => new URL(recordLink(topic, record.partition, record.offset), location).href} />
+        <${CopyCommand} text=${() => recordCommand(session, topic, record)} />
       </div>
     </div>`;
 }
 
-/** JSON with line breaks and colours, or null. It is laid out token by token: parsing would round large numbers and drop repeated names. */
-function indented(text) {
-  try {
-    if (text.length > MOST_INDENTED || typeof JSON.parse(text) !== 'object') return null;
-  } catch {
-    return null;
-  }
-  let depth = 0;
-  const line = step => `\n${'  '.repeat(Math.min(20, (depth += step)))}`;
-  return text.match(/"(?:\\.|[^"\\])*"|\{\}|\[\]|[{}[\],:]|[^\s{}[\],:]+/g).map((token, i, all) => {
-    if (token === '{' || token === '[') return token + line(1);
-    if (token === '}' || token === ']') return line(-1) + token;
-    if (token === ',') return token + line(0);
-    if (token === ':') return ': ';
-    if (all[i + 1] === ':') return html`<span class="json-name">${visible(token)}</span>`;
-    return token.startsWith('"') ? visible(token) : html`<span class="json-literal">${token}</span>`;
-  });
+function Part({ label, part }) {
+  const [asBytes, setAsBytes] = useState(false);
+  if (!part) return html`<p><small>${label}: none</small></p>`;
+  return html`
+    <div class="row">
+      <small class="grow">${label}, ${bytes(part.size)}${isCut(part) && ', only its beginning'}${part.decoded && html` · <${Schema} ...${part.decoded} />`}</small>
+      ${part.decoded && html`<button onClick=${() => setAsBytes(!asBytes)}>${asBytes ? 'Show decoded' : 'Show bytes'}</button>`}
+    </div>
+    ${part.problem && html`<p class="notice warn">${sentence(part.problem)}</p>`}
+    <${Content} part=${part} asBytes=${asBytes} />`;
 }
+
+const Schema = ({ format, schemaId, subject, version, message }) => html`
+  ${formatName(format)}${message && ` ${visible(message)}`}, schema id ${schemaId}${subject && html`, <a href=${schemaLink(subject, version)}>${visible(subject)} version ${version}</a>`}`;

@@ -1,44 +1,77 @@
-// Reads or searches a topic step by step. The broker answers each step with a cursor.
+// Reads one page of a topic step by step. The broker answers each step with a cursor.
 import { useEffect, useRef, useState } from '../lib.js';
 import { call, path } from '../api.js';
 
-const PAGE = 50;
 const KEPT = 500;
+const LIVE_STEP = 200;
 const LIVE_PAUSE_MILLIS = 700;
 
-/** Gives the state, and `start(query)`, `more()` and `stop()`. A query has the API's fields, and `live`. */
-export function useScan(topic) {
-  const [state, setState] = useState({ records: [], query: {} });
+const EMPTY = { records: [], found: 0, scanned: 0, undecoded: 0, failures: [] };
+
+export const isSearch = query => !!(query.search || query.filter);
+
+/** The fields of the API that say which records are wanted. */
+const wanted = ({ search, regex, filter, committed, in: within }) => ({ search, regex, filter, committed, in: within, decode: true });
+
+/** The record with up to 2 MiB of its value, where the page has only the beginning. */
+export async function loadWhole(topic, record, query = {}) {
+  const { partition, offset } = record;
+  const { records } = await call('POST', path`topics/${topic}/search`, { ...wanted(query), partition, from: offset, limit: 1 });
+  if (records[0]?.offset !== offset) throw new Error(`offset ${offset} of partition ${partition} has been deleted meanwhile`);
+  return records[0];
+}
+
+/**
+ * Reads the page that the query of an address names. The state has the `records`, the oldest first, between the cursors `low` and `high`.
+ * `older` and `newer` count the offsets outside of the page.
+ */
+export function useScan(topic, query) {
+  const [state, setState] = useState({ ...EMPTY, busy: true });
   const running = useRef();
   const abort = () => running.current?.abort();
-  useEffect(() => abort, []);
 
-  async function run(from) {
+  async function read() {
     abort();
     const { signal } = (running.current = new AbortController());
-    const { live, ...fields } = from.query;
-    const [wanted, began] = [from.found + PAGE, Date.now()];
-    let now = { ...from, busy: true, error: null };
+    const { live, partition, before, after, from = 'newest' } = query;
+    const fields = { ...wanted(query), partition, partial: true, from: { newest: 'end', offset: query.offset, time: query.time }[from] ?? from };
+    const [size, began] = [Number(query.size ?? 50), Date.now()];
+    let backward = !!before || (!after && from === 'newest');
+    let now = { ...EMPTY, busy: true };
     setState(now);
     while (now.busy) {
-      const limit = live ? (now.cursor ? 200 : PAGE) : wanted - now.found;
+      const cursor = (backward ? now.low : now.high) ?? before ?? after;
+      const limit = live && now.high ? LIVE_STEP : size - now.found;
+      let isIdle = true;
       try {
-        now = advanced(now, await call('POST', path`topics/${topic}/search`, { ...fields, limit, cursor: now.cursor }, { signal }));
-        now.secondsLeft = ((Date.now() - began) / 1000) * (now.left / Math.max(1, now.scanned - from.scanned));
-        now.busy = live || (now.left > 0 && now.found < wanted && fields.from !== 'newest');
+        const step = await call('POST', path`topics/${topic}/search`, { ...fields, limit, cursor, direction: backward ? 'backward' : 'forward' }, { signal });
+        now = advanced(now, step, backward);
+        now.secondsLeft = ((Date.now() - began) / 1000) * (now.left / Math.max(1, now.scanned));
+        isIdle = !step.left || !step.scanned;
+        now.busy = !!live || (!isIdle && now.found < size);
+        if (live && backward) [backward, now.left] = [false, 0];
       } catch (error) {
-        now = { ...now, error, busy: live && !(error.status < 429) }; // a live view outlasts a broker's restart
+        now = { ...now, error, busy: !!live && !(error.status < 429) }; // a live view outlasts a broker's restart
       }
       if (signal.aborted) return;
       setState(now);
-      if (now.busy && (now.error || !now.left)) await new Promise(resolve => setTimeout(resolve, LIVE_PAUSE_MILLIS));
+      if (now.busy && isIdle) await new Promise(resolve => setTimeout(resolve, LIVE_PAUSE_MILLIS));
     }
   }
 
+  useEffect(() => {
+    const written = () => query.live || read();
+    read();
+    addEventListener('written', written);
+    return () => {
+      abort();
+      removeEventListener('written', written);
+    };
+  }, [query]);
+
   return {
     ...state,
-    start: query => run({ query, records: [], found: 0, scanned: 0 }),
-    more: () => run(state),
+    read,
     stop() {
       abort();
       setState({ ...state, busy: false });
@@ -46,12 +79,18 @@ export function useScan(topic) {
   };
 }
 
-const advanced = (before, step) => ({
+const advanced = (before, step, backward) => ({
   ...before,
   error: null,
-  cursor: step.cursor,
   left: step.left,
+  failures: step.failures,
   scanned: before.scanned + step.scanned,
+  undecoded: before.undecoded + step.undecoded,
   found: before.found + step.records.length,
-  records: [...before.records, ...step.records].slice(-KEPT),
+  ...(backward
+    ? { low: step.cursor, high: before.high ?? step.began, older: step.left, newer: before.newer ?? step.behind, records: [...step.records.toReversed(), ...before.records] }
+    : { low: before.low ?? step.began, high: step.cursor, older: before.older ?? step.behind, newer: step.left, records: [...before.records, ...step.records].slice(-KEPT) }),
 });
+
+/** The offsets of a cursor by partition, without the partitions that could not be read. */
+export const offsetsOf = cursor => new Map(cursor.split(',').map(place => place.split(':').map(Number)).filter(([, offset]) => offset >= 0));

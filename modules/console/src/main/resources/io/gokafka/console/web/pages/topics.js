@@ -7,7 +7,10 @@ import { List } from '../table.js';
 import { Badge, Links, Loaded, Title } from '../ui.js';
 import { Partitions } from './brokers.js';
 import { GroupList } from './groups.js';
-import { Messages, Write } from './messages.js';
+import { Messages } from './messages.js';
+import { SubjectList } from './schemas.js';
+import { Settings } from './settings.js';
+import { Write } from './write.js';
 
 const SORTS = { name: 'Name', in: 'Records in', out: 'Bytes out', bytes: 'Size', records: 'Records', lag: 'Lag', partitions: 'Partitions' };
 
@@ -18,7 +21,7 @@ const Health = ({ withoutLeader, underReplicated, lowestFactor, replicationFacto
 
 export const Topics = () => html`
   <${Title} text="Topics"><${Create} /><//>
-  <${List} label="Topics" from="topics" search="Find a topic" sorts=${SORTS} flag=${['internal', 'Show internal topics']}
+  <${List} label="Topics" from="topics" search="Find a topic" sorts=${SORTS} flag=${['internal', 'Show internal topics']} inAddress
     empty="There is no topic to show yet. Create one, or produce a record." columns=${[
     ['Topic', topic => html`<a href=${path`#/topics/${topic.name}`}>${topic.name}</a> ${Health(topic)}`],
     ['Partitions', topic => count(topic.partitions), 'right'],
@@ -53,6 +56,7 @@ export function Topic({ name, tab = 'messages' }) {
     ['Messages', html`<${Messages} topic=${topic} />`],
     ['Partitions', html`<div class="row"><${Grow} at=${at} topic=${topic} /></div><${Partitions} from="${at}/partitions" />`],
     ['Groups', html`<${GroupList} query=${{ topic: name }} empty="No group has committed an offset of this topic." />`],
+    ['Schemas', html`<${SubjectList} query=${{ topic: name }} empty="No subject is named after this topic, as ${name}-value would be." />`],
     ['Settings', html`<${Settings} at=${at} />`],
   ].map(([title, content]) => [title.toLowerCase(), { title, content }]));
   return html`
@@ -60,14 +64,14 @@ export function Topic({ name, tab = 'messages' }) {
     <${Loaded} state=${state}>${topic => html`
       <p class="quiet">${summary(topic)} ${Health(topic)}</p>
       <${Links} label="Topic" current="#/${at}/${tab}" links=${[...tabs(topic)].map(([key, { title }]) => [title, `#/${at}/${key}`])} />
-      ${tabs(topic).get(tab)?.content ?? html`<p>A topic has no such page. Choose one above.</p>`}`}
+      <div class="stack" key=${location.hash.split('?')[0]}>${tabs(topic).get(tab)?.content ?? html`<p>A topic has no such page. Choose one above.</p>`}</div>`}
     <//>`;
 }
 
 const summary = topic => [
   plural(topic.partitions, 'partition'), plural(topic.replicationFactor, 'replica'), plural(topic.records, 'record'), bytes(topic.bytes),
   `${byteRate(topic.rates.bytesIn)} in`, `${byteRate(topic.rates.bytesOut)} out`,
-].join(' · ');
+].map(fact => fact.replace(/ (?=[kMGTP]?B)/, '\u00a0')).join(' · ');
 
 function Delete({ at, name }) {
   const remove = async ({ typed }) => {
@@ -87,17 +91,3 @@ const Grow = ({ at, topic }) => html`
     <${Field} label="Partitions in all" name="partitions" inputmode="numeric" required
       hint="It has ${topic.partitions}. Keys go to other partitions afterwards, and partitions cannot be taken away." />
   <//>`;
-
-const Edit = ({ at, name, value, documentation }) => html`
-  <${Change} label="Change" title="Change ${name}" submit="Save"
-    action=${fields => call('PATCH', at, { settings: { [name]: fields.value || null } }).then(() => `Changed ${name}.`)}>
-    <p>${documentation}</p>
-    <${Field} label="Value" name="value" defaultValue=${value} hint="Empty goes back to the default." />
-  <//>`;
-
-const Settings = ({ at }) => html`
-  <${List} label="Settings" from="${at}/settings" search="Find a setting" columns=${[
-    ['Setting', setting => html`${setting.name}<p><small>${setting.documentation}</small></p>`],
-    ['Value', setting => html`${setting.changed && html`<${Badge}>changed<//>`} <code>${setting.value || '–'}</code>`, 'right wide'],
-    ['', setting => html`<div class="row"><${Edit} at=${at} ...${setting} /></div>`],
-  ]} />`;

@@ -74,23 +74,33 @@ final class Admission {
     }
 
     /** Why a client may change nothing here, if that is so. */
-    Optional<String> noChanges(RequestContext client) {
-        return mode == ConsoleMode.WRITE || (mode == ConsoleMode.AUTO && !isAnonymous(client))
+    Optional<String> noChanges(RequestContext client, HttpRequest request) {
+        boolean mayChange = switch (mode) {
+            case WRITE -> true;
+            case AUTO -> !isAnonymous(client);
+            case LOOPBACK -> !isAnonymous(client) || isLocal(request);
+            case READ, OFF -> false;
+        };
+        return mayChange
                 ? Optional.empty()
                 : Optional.of(
                         "this console only shows; to change something here, start the broker with --set console=write");
     }
 
-    /** Why a client is shown no records, if that is so. A proxy on this machine would publish a loopback port. */
-    Optional<String> noRecords(RequestContext client, HttpRequest request) {
-        boolean isLocal = isOnLoopback
+    /** A proxy on this machine would publish a loopback port. */
+    private boolean isLocal(HttpRequest request) {
+        return isOnLoopback
                 && Stream.of("forwarded", "x-forwarded-for", "x-real-ip", "via")
                         .allMatch(name -> request.header(name).isEmpty());
+    }
+
+    /** Why a client is shown no records, if that is so. */
+    Optional<String> noRecords(RequestContext client, HttpRequest request) {
         return switch (records) {
             case EVERYWHERE -> Optional.empty();
             case NOWHERE -> Optional.of("this console shows no records, as the broker has console-records=nowhere");
             case LOOPBACK ->
-                isLocal || !isAnonymous(client)
+                isLocal(request) || !isAnonymous(client)
                         ? Optional.empty()
                         : Optional.of(
                                 "other machines can reach this console, so it shows records only after a login, or with --set console-records=everywhere");

@@ -59,7 +59,7 @@ final class Api {
         Optional<String> objection = switch (route.kind()) {
             case SHOWS -> Optional.empty();
             case SHOWS_RECORDS -> admission.noRecords(client, request);
-            case CHANGES -> admission.noChanges(client);
+            case CHANGES -> admission.noChanges(client, request);
         };
         if (objection.isPresent()) {
             throw Admission.forbidden(objection.get());

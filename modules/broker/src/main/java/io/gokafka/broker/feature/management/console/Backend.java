@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.management.console;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Security;
+import io.gokafka.broker.feature.management.survey.ClientConcerns;
 import io.gokafka.broker.feature.management.survey.Surveyor;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.ClusterDirectory;
@@ -22,4 +23,6 @@ public record Backend(
         Surveyor surveyor,
         Supplier<ClusterImage> image,
         ClusterDirectory cluster,
-        InstantSource clock) {}
+        InstantSource clock,
+        ClientConcerns concerns,
+        SchemaCache schemas) {}

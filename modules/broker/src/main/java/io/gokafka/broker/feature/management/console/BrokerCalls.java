@@ -13,6 +13,7 @@ import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.feature.management.survey.ClientConcerns;
 import io.gokafka.broker.feature.management.survey.Denials;
 import io.gokafka.broker.feature.management.survey.History;
 import io.gokafka.broker.feature.management.survey.PartitionFigures;
@@ -38,13 +39,16 @@ final class BrokerCalls {
             Optional<DescribeBalance.Result> balance,
             List<LinkSummary> links,
             List<DescribeStatus.Broker> brokers,
-            Map<String, List<History.Point>> history) {}
+            Map<String, List<History.Point>> history,
+            List<ClientConcerns.Concern> concerns) {}
 
     private BrokerCalls() {}
 
     static Object overview(Call call) throws InterruptedException {
         Survey survey = whole(call);
-        DescribeStatus.Result status = call.compute(() -> call.denials().status(survey));
+        List<ClientConcerns.Concern> concerns = call.backend().concerns().of(survey, call.denials());
+        DescribeStatus.Result status =
+                call.compute(() -> ClientConcerns.added(call.denials().status(survey), concerns));
         return new Overview(
                 survey.time(),
                 status.clusterId(),
@@ -57,7 +61,8 @@ final class BrokerCalls {
                 status.balance(),
                 status.links(),
                 status.brokers(),
-                call.backend().surveyor().history().rates());
+                call.backend().surveyor().history().rates(),
+                concerns);
     }
 
     static Object replicas(Call call) throws InterruptedException {

@@ -15,6 +15,7 @@ import io.gokafka.broker.feature.management.survey.History;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,8 +24,15 @@ import java.util.stream.Stream;
 final class GroupCalls {
     private static final int NAMED_TOPICS = 5;
 
-    /** {@code topics} names the first few of {@code topicCount}. */
-    private record Row(String name, GroupState state, int members, List<String> topics, int topicCount, long lag) {}
+    /** {@code topics} names the first few of {@code topicCount}. {@code growing} is about the lag over all topics. */
+    private record Row(
+            String name,
+            GroupState state,
+            int members,
+            List<String> topics,
+            int topicCount,
+            long lag,
+            boolean growing) {}
 
     private record View(
             String name,
@@ -41,16 +49,20 @@ final class GroupCalls {
 
     static Object list(Call call) throws InterruptedException {
         Optional<String> only = call.fields().text("topic");
+        Set<String> growing = Set.copyOf(call.backend().surveyor().history().growing());
         Stream<Row> rows = call.survey().groups().values().stream()
                 .filter(group -> call.seesGroup(group.name()))
-                .map(group -> row(group, topic -> only.map(topic::equals).orElse(true) && call.seesTopic(topic)))
+                .map(group -> row(
+                        group,
+                        growing.contains(group.name()),
+                        topic -> only.map(topic::equals).orElse(true) && call.seesTopic(topic)))
                 .filter(row -> only.isEmpty() || row.topicCount() > 0);
         return call.page(
                 rows.sorted(call.<Row>order(Map.of("members", Row::members, "lag", row -> (double) row.lag()))),
                 Row::name);
     }
 
-    private static Row row(GroupLag group, Predicate<String> counts) {
+    private static Row row(GroupLag group, boolean isGrowing, Predicate<String> counts) {
         Map<String, Long> lags = group.sumByTopic(GroupLag.Position::lag);
         lags.keySet().removeIf(counts.negate());
         return new Row(
@@ -59,7 +71,8 @@ final class GroupCalls {
                 group.members(),
                 lags.keySet().stream().limit(NAMED_TOPICS).toList(),
                 lags.size(),
-                lags.values().stream().mapToLong(Long::longValue).sum());
+                lags.values().stream().mapToLong(Long::longValue).sum(),
+                isGrowing);
     }
 
     /** The history is over all its topics, so it is only for who sees them all. */

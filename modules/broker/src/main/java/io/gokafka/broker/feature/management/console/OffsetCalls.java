@@ -4,31 +4,36 @@ import io.gokafka.api.ConsumerLag;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The offsets of a group, as they are now. A reset is two calls, so that exactly what the preview has shown is set. */
 final class OffsetCalls {
     private static final int MOST_PARTITIONS = 10_000;
 
+    /** {@code next} is the offset that the group reads next: the committed one, or the start when retention has passed the group. */
     private record Row(
             String topic,
             int partition,
             Optional<Long> offset,
             Optional<Long> end,
             Optional<Long> lag,
-            Optional<String> clientId) {}
+            Optional<String> clientId,
+            Optional<Long> next) {}
 
     private record Change(String topic, int partition, Optional<Long> before, long offset) {}
 
@@ -36,7 +41,9 @@ final class OffsetCalls {
 
     private OffsetCalls() {}
 
-    static Object list(Call call) {
+    static Object list(Call call) throws InterruptedException {
+        Optional<String> topic = call.fields().text("topic");
+        Optional<Integer> partition = call.fields().integer("partition", 0, Integer.MAX_VALUE);
         Map<TopicPartition, String> readers = new HashMap<>();
         GroupCalls.group(call)
                 .members()
@@ -45,25 +52,38 @@ final class OffsetCalls {
         Page<TopicPartition> page = call.page(
                 Stream.concat(committed.keySet().stream(), readers.keySet().stream())
                         .distinct()
-                        .sorted(),
+                        .filter(where -> topic.map(where.topic()::equals).orElse(true)
+                                && partition
+                                        .map(number -> number == where.partition())
+                                        .orElse(true))
+                        .sorted(order(call).thenComparing(Comparator.naturalOrder())),
                 TopicPartition::topic);
         return page.with(Call.each(page.items(), where -> {
             Optional<Long> offset = Optional.ofNullable(committed.get(where));
             Optional<Long> end = find(call, where, Positions.END);
+            Optional<Long> start = offset.filter(at -> end.isPresent() && at < end.get())
+                    .flatMap(_ -> find(call, where, Positions.START));
             return new Row(
                     where.topic(),
                     where.partition(),
                     offset,
                     end,
-                    offset.flatMap(at -> end.flatMap(last -> lag(call, where, at, last))),
-                    Optional.ofNullable(readers.get(where)));
+                    offset.flatMap(at -> end.flatMap(last ->
+                            at >= last ? Optional.of(0L) : start.map(first -> ConsumerLag.of(at, first, last)))),
+                    Optional.ofNullable(readers.get(where)),
+                    offset.map(at -> Math.max(at, start.orElse(0L))));
         }));
     }
 
-    private static Optional<Long> lag(Call call, TopicPartition where, long committed, long end) {
-        return committed >= end
-                ? Optional.of(0L)
-                : find(call, where, Positions.START).map(start -> ConsumerLag.of(committed, start, end));
+    /** The order by lag is that of the last survey, because only the partitions of one page are asked for their ends. */
+    private static Comparator<TopicPartition> order(Call call) throws InterruptedException {
+        Map<TopicPartition, Long> lags = new HashMap<>();
+        if (call.fields().text("sort").isPresent()) {
+            Optional.ofNullable(call.survey().groups().get(call.name()))
+                    .ifPresent(group -> group.positions()
+                            .forEach(each -> lags.put(new TopicPartition(each.topic(), each.partition()), each.lag())));
+        }
+        return call.order(Map.of("lag", where -> (double) lags.getOrDefault(where, 0L)));
     }
 
     /** A partition without a leader does not hide the others. */
@@ -76,14 +96,12 @@ final class OffsetCalls {
     }
 
     static Object preview(Call call) {
-        Fields fields = call.fields().only("to", "topic");
-        ListOffsets.Query to = Positions.parse(fields.required("to"), "start, end");
+        Fields fields = call.fields().only("to", "topic", "partition");
+        Function<TopicPartition, Long> target =
+                target(call, fields.required("to").strip());
         int members = GroupCalls.group(call).members().size();
         Map<TopicPartition, Long> committed = committed(call);
-        List<TopicPartition> partitions = fields.text("topic")
-                .map(call::topic)
-                .map(Positions::partitions)
-                .orElseGet(() -> List.copyOf(committed.keySet()));
+        List<TopicPartition> partitions = chosen(call, committed);
         if (partitions.isEmpty() || partitions.size() > MOST_PARTITIONS) {
             throw Fields.invalid("the group has offsets of " + partitions.size() + " partitions; name a topic");
         }
@@ -95,7 +113,41 @@ final class OffsetCalls {
                                 where.topic(),
                                 where.partition(),
                                 Optional.ofNullable(committed.get(where)),
-                                Positions.find(call, where, to))));
+                                target.apply(where))));
+    }
+
+    private static List<TopicPartition> chosen(Call call, Map<TopicPartition, Long> committed) {
+        Fields fields = call.fields();
+        if (fields.text("topic").isEmpty()) {
+            if (fields.text("partition").isPresent()) {
+                throw Fields.invalid("a partition needs its topic; name the topic too");
+            }
+            return List.copyOf(committed.keySet());
+        }
+        List<TopicPartition> all = Positions.partitions(call.topic(fields.required("topic")));
+        return fields.integer("partition", 0, all.size() - 1)
+                .map(number -> List.of(all.get(number)))
+                .orElse(all);
+    }
+
+    /** An offset that a partition does not have is refused: the consumers would jump to the start or to the end. */
+    private static Function<TopicPartition, Long> target(Call call, String to) {
+        if (!to.matches("\\d{1,18}")) {
+            ListOffsets.Query query = Positions.parse(to, "start, end, an offset from 0");
+            return where -> Positions.find(call, where, query);
+        }
+        long offset = Long.parseLong(to);
+        return where -> {
+            long start = Positions.find(call, where, Positions.START);
+            long end = Positions.find(call, where, Positions.END);
+            if (offset < start || offset > end) {
+                throw new RequestException(
+                        ErrorCode.OFFSET_OUT_OF_RANGE,
+                        where + " has no offset " + offset + "; choose one from " + start + " to " + end
+                                + ", or another partition");
+            }
+            return offset;
+        };
     }
 
     static Object set(Call call) {

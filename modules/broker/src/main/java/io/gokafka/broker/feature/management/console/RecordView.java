@@ -1,16 +1,21 @@
 package io.gokafka.broker.feature.management.console;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Record;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.broker.search.RecordSearch;
+import io.gokafka.broker.search.RecordSearch.Part;
+import io.gokafka.broker.search.TextSearch;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** A record in the API. A key or value of null is null there, too. */
 record RecordView(
@@ -28,41 +33,110 @@ record RecordView(
      *
      * @param size of all of them
      * @param cut whether only their beginning is here
+     * @param problem why bytes that begin with a schema id are not decoded
+     * @param hits what the search has found: characters of the decoded JSON, or else of the text, or else bytes
+     * @param fields the JSON values that meet a condition of the filter
      */
-    record Bytes(String text, boolean base64, int size, boolean cut) {}
+    record Bytes(
+            String text,
+            boolean base64,
+            int size,
+            boolean cut,
+            Optional<Decoded> decoded,
+            Optional<String> problem,
+            List<TextSearch.Hit> hits,
+            List<String> fields) {}
 
-    /** A header. */
-    record Named(String name, Optional<Bytes> value) {}
+    /** The decoded form. The JSON is in a string, so that large numbers stay exact in every client. */
+    record Decoded(
+            String json,
+            boolean cut,
+            int schemaId,
+            String format,
+            Optional<String> subject,
+            Optional<Integer> version,
+            Optional<String> message) {}
 
-    /** Its value has at most {@code room} bytes, and its key and its headers about as many together. */
-    static RecordView of(int partition, Record record, int room) {
+    /** A header; {@code hits} are in its name. */
+    record Named(String name, Optional<Bytes> value, List<TextSearch.Hit> hits) {}
+
+    /** The beginning of some bytes. */
+    private record Shown(String text, boolean base64, int size, boolean cut, String searched) {
+        static Shown of(byte[] all, int room) {
+            boolean cut = all.length > room;
+            byte[] shown = cut ? Arrays.copyOf(all, room) : all;
+            CharBuffer chars = CharBuffer.allocate(shown.length);
+            boolean isText = !UTF_8.newDecoder()
+                            .decode(ByteBuffer.wrap(shown), chars, !cut) // a cut may split a character
+                            .isError()
+                    && chars.flip().chars().noneMatch(c -> c < '\t');
+            String text = isText ? chars.toString() : Base64.getEncoder().encodeToString(shown);
+            return new Shown(text, !isText, all.length, cut, isText ? text : new String(shown, ISO_8859_1));
+        }
+
+        Bytes with(
+                Optional<Decoded> decoded, Optional<String> problem, List<TextSearch.Hit> hits, List<String> fields) {
+            return new Bytes(text, base64, size, cut, decoded, problem, hits, fields);
+        }
+    }
+
+    /** Its value has at most {@code room} bytes, and its key and its headers about as many together. So has each decoded form. */
+    static RecordView of(
+            int partition,
+            Record record,
+            RecordDecoder.Content key,
+            RecordDecoder.Content value,
+            RecordSearch search,
+            int room) {
         List<Header> shown = record.headers().stream().limit(MOST_HEADERS).toList();
         int each = room / 4 / Math.max(1, shown.size());
         return new RecordView(
                 partition,
                 record.offset(),
                 record.timestamp(),
-                bytes(record.key(), room / 2),
-                bytes(record.value(), room),
-                shown.stream()
-                        .map(header -> new Named(
-                                header.key().length() > each ? header.key().substring(0, each) + "..." : header.key(),
-                                bytes(header.value(), each)))
-                        .toList(),
+                bytes(key, Part.KEY, search, room / 2),
+                bytes(value, Part.VALUE, search, room),
+                shown.stream().map(header -> header(header, search, each)).toList(),
                 record.headers().size());
     }
 
-    private static Optional<Bytes> bytes(byte @Nullable [] all, int room) {
+    private static Named header(Header header, RecordSearch search, int room) {
+        String name = header.key().length() > room ? header.key().substring(0, room) + "..." : header.key();
+        return new Named(
+                name,
+                Optional.ofNullable(header.value())
+                        .map(all -> Shown.of(all, room))
+                        .map(shown -> shown.with(
+                                Optional.empty(),
+                                Optional.empty(),
+                                search.hits(Part.HEADERS, shown.searched()),
+                                List.of())),
+                search.hits(Part.HEADERS, name));
+    }
+
+    private static Optional<Bytes> bytes(RecordDecoder.Content content, Part part, RecordSearch search, int room) {
+        byte[] all = content.bytes();
         if (all == null) {
             return Optional.empty();
         }
-        boolean cut = all.length > room;
-        byte[] shown = cut ? Arrays.copyOf(all, room) : all;
-        CharBuffer text = CharBuffer.allocate(shown.length);
-        boolean isText =
-                !UTF_8.newDecoder().decode(ByteBuffer.wrap(shown), text, !cut).isError() // a cut may split a character
-                        && text.flip().chars().noneMatch(c -> c < '\t');
-        return Optional.of(new Bytes(
-                isText ? text.toString() : Base64.getEncoder().encodeToString(shown), !isText, all.length, cut));
+        Shown shown = Shown.of(all, room);
+        Optional<Decoded> decoded = content.decoded().map(whole -> decoded(whole, room));
+        return Optional.of(shown.with(
+                decoded,
+                content.problem(),
+                search.hits(part, decoded.map(Decoded::json).orElse(shown.searched())),
+                search.findsAll() ? List.of() : search.fields(part, Objects.requireNonNull(content.text()))));
+    }
+
+    private static Decoded decoded(RecordDecoder.Decoded whole, int room) {
+        String json = whole.content().json();
+        return new Decoded(
+                json.substring(0, Math.min(room, json.length())),
+                json.length() > room,
+                whole.schemaId(),
+                whole.format(),
+                whole.version().map(SchemaVersion::subject),
+                whole.version().map(SchemaVersion::version),
+                whole.content().message());
     }
 }

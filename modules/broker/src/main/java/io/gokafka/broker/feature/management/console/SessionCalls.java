@@ -32,7 +32,7 @@ record SessionCalls(Admission admission) {
                         : Optional.of(client.session().user()),
                 call.backend().security().mode(),
                 call.has(Right.cluster(Operation.DESCRIBE)),
-                admission.noChanges(client),
+                admission.noChanges(client, call.request()),
                 admission.noRecords(client, call.request()),
                 call.backend().self(),
                 call.backend().cluster().brokers());

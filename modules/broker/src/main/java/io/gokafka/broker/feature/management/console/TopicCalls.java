@@ -16,6 +16,7 @@ import io.gokafka.broker.feature.management.survey.PartitionFigures;
 import io.gokafka.broker.feature.management.survey.Survey;
 import io.gokafka.broker.feature.management.survey.TopicFigures;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.topic.TopicSetting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,10 +24,14 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Topics. Which ones there are is of now; their figures are those of the last survey. */
 final class TopicCalls {
+    private static final Set<String> COMMON_SETTINGS =
+            Set.of("cleanup.policy", "max.message.bytes", "min.insync.replicas", "retention.bytes", "retention.ms");
+
     /** {@code bytes} are those of one replica, and {@code lag} is that of the slowest group. {@code lowestFactor} is 0 unless partitions differ. */
     private record Row(
             String name,
@@ -41,7 +46,8 @@ final class TopicCalls {
             long groups,
             long lag) {}
 
-    private record Setting(String name, Optional<String> value, boolean changed, String documentation) {}
+    private record Setting(
+            String name, Optional<String> value, boolean changed, String documentation, boolean effective) {}
 
     private TopicCalls() {}
 
@@ -125,15 +131,20 @@ final class TopicCalls {
                 .map(each -> PartitionView.of(each.confirmed(), racks, call.backend()));
     }
 
+    /** Changed settings come first. With {@code sort=effect}, the common ones follow, and those without an effect come last. */
     static Object settings(Call call) {
+        boolean byEffect = call.fields().text("sort").equals(Optional.of("effect"));
         return call.page(
                 call.ask(new DescribeConfig(new DescribeConfig.Resource.Topic(call.name()))).entries().stream()
                         .map(entry -> new Setting(
                                 entry.name(),
                                 entry.value(),
                                 entry.source() == DescribeConfig.Source.TOPIC,
-                                entry.documentation()))
-                        .sorted(Comparator.comparing(setting -> !setting.changed())),
+                                entry.documentation(),
+                                TopicSetting.hasEffect(entry.name())))
+                        .sorted(Comparator.comparing((Setting setting) -> byEffect && !setting.effective())
+                                .thenComparing(setting -> !setting.changed())
+                                .thenComparing(setting -> byEffect && !COMMON_SETTINGS.contains(setting.name()))),
                 Setting::name);
     }
 

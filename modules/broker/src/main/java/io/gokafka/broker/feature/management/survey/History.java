@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.management.survey;
 
 import io.gokafka.api.request.DescribeUsage;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ public final class History {
     private static final int POINTS = 180;
     private static final long SPACING_MILLIS = 10_000;
     private static final int MOST_GROUPS = 10_000;
+    private static final long TREND_MILLIS = 300_000;
+    private static final long SHORTEST_TREND_MILLIS = 120_000;
     private static final double[] NONE = {};
 
     /** A value at a time, in milliseconds since 1970. */
@@ -25,6 +28,7 @@ public final class History {
 
     private Map<String, double[]> rates = Map.of();
     private Map<String, double[]> lags = Map.of();
+    private List<String> growing = List.of();
 
     /** The last point is always the newest survey. It is replaced until it is far enough from the one before. */
     synchronized void add(Survey survey) {
@@ -41,6 +45,11 @@ public final class History {
                 survey.groups().values().stream()
                         .collect(Collectors.toMap(GroupLag::name, group -> (double) group.lag())),
                 replaces);
+        growing = lags.entrySet().stream()
+                .filter(each -> grows(times, each.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /** A series that has no value now gets a gap, as while a coordinator changes. It ends when it is all gaps. */
@@ -78,6 +87,40 @@ public final class History {
     /** The lag of a group over all its topics. */
     public synchronized List<Point> lag(String group) {
         return points(lags.getOrDefault(group, NONE));
+    }
+
+    /** The groups whose lag {@linkplain #grows grows}, by name. */
+    public synchronized List<String> growing() {
+        return growing;
+    }
+
+    /**
+     * Whether the lag has grown throughout the last five minutes, or at least two. The lowest lag of each third of that time must be above the
+     * lowest of the third before, and that of the last third above the highest of the first. So bursts that a group catches up with do not count.
+     */
+    static boolean grows(double[] times, double[] lags) {
+        int skipped = times.length - lags.length;
+        double last = times[times.length - 1];
+        int first = lags.length - 1;
+        while (first > 0 && last - times[skipped + first - 1] <= TREND_MILLIS) {
+            first--;
+        }
+        double begin = times[skipped + first];
+        if (last - begin < SHORTEST_TREND_MILLIS) {
+            return false;
+        }
+        DoubleSummaryStatistics[] thirds = {
+            new DoubleSummaryStatistics(), new DoubleSummaryStatistics(), new DoubleSummaryStatistics()
+        };
+        for (int i = first; i < lags.length; i++) {
+            if (!Double.isNaN(lags[i])) {
+                thirds[Math.clamp((long) (3 * (times[skipped + i] - begin) / (last - begin)), 0, 2)].accept(lags[i]);
+            }
+        }
+        return thirds[2].getCount() > 0
+                && thirds[0].getMin() < thirds[1].getMin()
+                && thirds[1].getMin() < thirds[2].getMin()
+                && thirds[0].getMax() < thirds[2].getMin();
     }
 
     private List<Point> points(double[] series) {

@@ -1,0 +1,167 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Where a scan stands in each partition: between two records, so that one cursor serves both directions. The text is {@code 0:17,1:?}. A
+ * question mark stands for a partition that could not be read yet, and each later step tries that partition again. For one thread.
+ */
+final class Cursor {
+    static final String NEWEST = "newest";
+
+    private static final int MOST_PARTITIONS = 1000;
+    private static final Pattern PLACE = Pattern.compile("(\\d{1,9}):(\\d{1,18}|\\?)");
+
+    private record Place(OptionalLong offset, Optional<Failure> failure) {}
+
+    private final SortedMap<Integer, OptionalLong> offsets;
+    private final SortedMap<Integer, Failure> failures = new TreeMap<>();
+
+    private Cursor(SortedMap<Integer, OptionalLong> offsets) {
+        this.offsets = offsets;
+    }
+
+    /** The cursor of the field {@code cursor}, or else the one that {@code from} and {@code partition} name. Asks the partitions. */
+    static Cursor open(Call call, Metadata.Topic topic, ScanQuery query) {
+        Optional<String> sent = call.fields().text("cursor");
+        Cursor cursor = new Cursor(
+                sent.isPresent() ? call.compute(() -> parse(sent.get(), topic)) : chosen(call.fields(), topic));
+        List<Integer> partitions = List.copyOf(cursor.offsets.keySet());
+        List<Place> places = Call.each(partitions, partition -> cursor.place(call, topic, partition, query));
+        for (int i = 0; i < partitions.size(); i++) {
+            int partition = partitions.get(i);
+            cursor.offsets.put(partition, places.get(i).offset());
+            places.get(i).failure().ifPresent(failure -> cursor.fail(partition, failure));
+        }
+        return cursor;
+    }
+
+    /** The partitions that can be read. */
+    List<Integer> readable() {
+        return offsets.keySet().stream()
+                .filter(partition -> !failures.containsKey(partition))
+                .toList();
+    }
+
+    /** The offset in a readable partition. */
+    long at(int partition) {
+        return offsets.getOrDefault(partition, OptionalLong.empty()).orElseThrow();
+    }
+
+    void move(int partition, long offset) {
+        offsets.put(partition, OptionalLong.of(offset));
+    }
+
+    void fail(int partition, Failure failure) {
+        failures.put(partition, failure);
+    }
+
+    Map<Integer, Failure> failures() {
+        return failures;
+    }
+
+    long sum() {
+        return offsets.values().stream().mapToLong(offset -> offset.orElse(0)).sum();
+    }
+
+    @Override
+    public String toString() {
+        return offsets.entrySet().stream()
+                .map(each -> each.getKey() + ":"
+                        + (each.getValue().isPresent() ? each.getValue().getAsLong() : "?"))
+                .collect(Collectors.joining(","));
+    }
+
+    /** All partitions are asked side by side, so that a scan waits only once for brokers that are down. */
+    private Place place(Call call, Metadata.Topic topic, int partition, ScanQuery query) {
+        TopicPartition where = new TopicPartition(topic.name(), partition);
+        OptionalLong known = offsets.getOrDefault(partition, OptionalLong.empty());
+        boolean isFirstStep = call.fields().text("cursor").isEmpty();
+        try {
+            if (query.isPartial()
+                    && !isFirstStep
+                    && topic.partitions().get(partition).leader().isEmpty()) {
+                throw new RequestException(ErrorCode.NO_LEADER, where + " has no leader");
+            }
+            if (known.isPresent() && query.isPartial()) {
+                var _ = Positions.find(call, where, Positions.START);
+            }
+            return new Place(known.isPresent() ? known : OptionalLong.of(first(call, where, query)), Optional.empty());
+        } catch (RequestException e) {
+            return new Place(known, Optional.of(query.tolerate(e)));
+        }
+    }
+
+    /** One offset for several partitions counts as far as each has it. */
+    private long first(Call call, TopicPartition where, ScanQuery query) {
+        String from = call.fields()
+                .text("from")
+                .orElse(query.isBackward() ? "end" : "start")
+                .strip();
+        if (query.isBackward() && (from.equals(NEWEST) || from.equals("end"))) {
+            // With committed=true this is before an open transaction, so that reading forward from here misses nothing.
+            return call.ask(new ListOffsets(
+                            where.topic(), where.partition(), Positions.END, Fetch.ANY_TERM, query.isolation()))
+                    .offset();
+        }
+        if (!from.equals(NEWEST) && !from.matches("\\d{1,18}")) {
+            return Positions.find(call, where, Positions.parse(from, "start, end, newest, an offset from 0"));
+        }
+        long start = Positions.find(call, where, Positions.START);
+        long end = Math.max(start, Positions.find(call, where, Positions.END));
+        long wanted = from.equals(NEWEST) ? Math.max(start, end - query.limit()) : Long.parseLong(from);
+        if (offsets.size() == 1 && (wanted < start || wanted > end)) {
+            throw new RequestException(
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
+                    where + " has no offset " + wanted + "; choose one from " + start + " to " + end);
+        }
+        return Math.clamp(wanted, start, end);
+    }
+
+    private static SortedMap<Integer, OptionalLong> chosen(Fields fields, Metadata.Topic topic) {
+        int count = topic.partitions().size();
+        Optional<Integer> one = fields.integer("partition", 0, count - 1);
+        if (one.isEmpty() && count > MOST_PARTITIONS) {
+            throw Fields.invalid("up to " + MOST_PARTITIONS + " partitions are read together, and this topic has "
+                    + count + ": choose one");
+        }
+        SortedMap<Integer, OptionalLong> offsets = new TreeMap<>();
+        one.map(IntStream::of)
+                .orElseGet(() -> IntStream.range(0, count))
+                .forEach(partition -> offsets.put(partition, OptionalLong.empty()));
+        return offsets;
+    }
+
+    private static SortedMap<Integer, OptionalLong> parse(String cursor, Metadata.Topic topic) {
+        SortedMap<Integer, OptionalLong> offsets = new TreeMap<>();
+        for (String text : cursor.split(",", MOST_PARTITIONS)) {
+            Matcher place = PLACE.matcher(text);
+            if (!place.matches()
+                    || Integer.parseInt(place.group(1)) >= topic.partitions().size()) {
+                throw Fields.invalid("the cursor is not one of this topic; begin again without it");
+            }
+            offsets.put(
+                    Integer.parseInt(place.group(1)),
+                    place.group(2).equals("?")
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(Long.parseLong(place.group(2))));
+        }
+        return offsets;
+    }
+}

@@ -1,0 +1,97 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.record.RawRecords;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatches;
+import io.gokafka.api.request.AbortedBatches;
+import io.gokafka.api.request.Fetch;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
+
+/** The records of one fetch, forward or backward. A batch is decompressed when its turn comes. All methods are CPU work. For one thread. */
+final class FetchedRecords {
+    private static final int MAX_UNPACKED_BYTES = 32 << 20;
+
+    /** A batch can be read only forward. So many of its records are kept to go backward, and a later fetch gets the others. */
+    private static final int MOST_REVERSED = 20_000;
+
+    private final Deque<RecordBatch> batches = new ArrayDeque<>();
+    private final boolean isBackward;
+    private final long before;
+    private long lowest;
+    private long reached;
+    private Iterator<RawRecord> records = Collections.emptyIterator();
+
+    /**
+     * Takes the answer to a fetch.
+     *
+     * @param from the offset that was fetched
+     * @param cursor forward, the records from this offset on are wanted; backward, those before it
+     */
+    FetchedRecords(Fetch.PartitionResult read, ByteBuffer bytes, long from, long cursor, boolean isBackward) {
+        this.isBackward = isBackward;
+        before = isBackward ? cursor : Long.MAX_VALUE;
+        reached = from;
+        long first = from;
+        AbortedBatches aborted = new AbortedBatches(read.aborted());
+        for (RecordBatch batch : RecordBatches.in(bytes)) {
+            if (!aborted.contains(batch) && !batch.isControl() && batch.baseOffset() < before) {
+                batches.add(batch);
+            }
+            if (batch.takesOffsets()) {
+                first = Math.min(first, batch.baseOffset());
+                reached = Math.max(reached, batch.nextOffset());
+            }
+        }
+        lowest = isBackward ? Math.max(first, read.logStartOffset()) : cursor;
+    }
+
+    /** The offset after the last batch of the fetch. */
+    long reached() {
+        return reached;
+    }
+
+    /** Where the cursor stands after all records. */
+    long cursorAtEnd() {
+        return isBackward ? Math.min(lowest, before) : reached;
+    }
+
+    /** Null after the last record. */
+    @Nullable Record next() {
+        while (true) {
+            while (records.hasNext()) {
+                RawRecord raw = records.next();
+                if (raw.offset() >= lowest) {
+                    return raw.decode();
+                }
+            }
+            if (batches.isEmpty()) {
+                return null;
+            }
+            records = isBackward
+                    ? reversed(batches.removeLast())
+                    : RawRecords.of(batches.removeFirst(), MAX_UNPACKED_BYTES).iterator();
+        }
+    }
+
+    private Iterator<RawRecord> reversed(RecordBatch batch) {
+        Deque<RawRecord> last = new ArrayDeque<>();
+        for (RawRecord raw : RawRecords.of(batch, MAX_UNPACKED_BYTES)) {
+            if (raw.offset() >= before) {
+                break;
+            }
+            last.add(raw);
+            if (last.size() > MOST_REVERSED) {
+                lowest = Math.max(lowest, last.removeFirst().offset() + 1);
+                batches.clear();
+            }
+        }
+        return last.descendingIterator();
+    }
+}

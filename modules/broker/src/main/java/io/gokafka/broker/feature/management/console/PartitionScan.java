@@ -1,0 +1,183 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.Isolation;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.CpuThreads;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one partition for one step of a {@link Scan}, and passes at least one record or batch. The caller's virtual thread fetches records
+ * and schemas. Decompressing, decoding and searching run on platform threads, while the caller waits. For one use.
+ */
+final class PartitionScan {
+    /** A task may take a second, so searches have threads of their own. */
+    private static final CpuThreads THREADS = new CpuThreads("searches", Scan.AT_ONCE, 4 * Scan.AT_ONCE);
+
+    private static final int MOST_FETCH_BYTES = 1 << 20;
+    private static final int FIRST_FETCH_BYTES = 32 << 10;
+    private static final int ANSWER_BYTES = 2 << 20;
+
+    private final Call call;
+    private final ScanQuery query;
+    private final RecordDecoder decoder;
+    private final int partition;
+    private final long nanos;
+    private final long deadline;
+    private final List<RecordView> found = new ArrayList<>();
+    private long offset;
+    private long start;
+    private long end;
+    private int bytes = FIRST_FETCH_BYTES;
+
+    /** How many offsets before the cursor the next backward fetch begins. */
+    private long span;
+
+    /** Begins at an offset, and reads for about {@code nanos}. */
+    PartitionScan(Call call, ScanQuery query, RecordDecoder decoder, int partition, long offset, long nanos) {
+        this.call = call;
+        this.query = query;
+        this.decoder = decoder;
+        this.partition = partition;
+        this.offset = offset;
+        this.nanos = nanos;
+        deadline = System.nanoTime() + nanos;
+        span = query.limit();
+    }
+
+    /** After a {@link RequestException}, {@link #found} and {@link #offset} still fit together. */
+    void read() {
+        try {
+            while (true) {
+                long before = offset;
+                if (!fetch()) {
+                    continue;
+                }
+                boolean hasMore = offset != before && (query.isBackward() ? offset > start : offset < end);
+                if (!hasMore || found.size() == query.limit() || isLate()) {
+                    return;
+                }
+                span = Math.min(Integer.MAX_VALUE, bytes < MOST_FETCH_BYTES ? 4 * span : span + span / 4 + 1);
+                bytes = Math.min(MOST_FETCH_BYTES, 4 * bytes);
+            }
+        } catch (InvalidBatchException e) {
+            throw new RequestException(
+                    ErrorCode.CORRUPT_BATCH,
+                    "partition " + partition + " cannot be shown at offset " + offset + ": " + e.getMessage()
+                            + "; begin at another offset");
+        }
+    }
+
+    List<RecordView> found() {
+        return found;
+    }
+
+    long offset() {
+        return offset;
+    }
+
+    /** The offsets from the partition's start to a cursor. */
+    long before(long cursor) {
+        return Math.max(0, cursor - start);
+    }
+
+    /** The offsets from a cursor to the partition's end. */
+    long after(long cursor) {
+        return Math.max(0, end - cursor);
+    }
+
+    /** Plain reading gets more time, so that its pages are full and in order. */
+    private boolean isLate() {
+        return System.nanoTime() - deadline > (query.search().findsAll() ? Scan.STEP_NANOS : 0);
+    }
+
+    /** False when the fetch has to be repeated at a later offset, or with more bytes. */
+    private boolean fetch() {
+        long from = query.isBackward() ? Math.max(start, offset - span) : offset;
+        Fetch.Partition wanted = new Fetch.Partition(call.name(), partition, from, bytes, Fetch.ANY_TERM);
+        try (Fetch.Result result =
+                call.ask(new Fetch(List.of(wanted), 0, bytes, Duration.ZERO, false, query.isolation()))) {
+            Fetch.PartitionResult read = result.partitions().getFirst();
+            if (read.failure().isPresent()) {
+                skipDeleted(read.failure().get(), from);
+                return false;
+            }
+            start = read.logStartOffset();
+            end = query.isolation() == Isolation.READ_COMMITTED ? read.lastStableOffset() : read.highWatermark();
+            ByteBuffer batches = read.records().toBuffer();
+            FetchedRecords records = compute(() -> new FetchedRecords(read, batches, from, offset, query.isBackward()));
+            if (query.isBackward() && records.reached() < Math.min(offset, end)) {
+                narrow(from, records.reached());
+                return records.reached() == from; // the leader has held the records back, so the cursor stays
+            }
+            take(records);
+            return true;
+        }
+    }
+
+    /** A backward fetch must reach the cursor. Once the bytes are at their limit, each try at least halves the span. */
+    private void narrow(long from, long reached) {
+        if (bytes < MOST_FETCH_BYTES) {
+            bytes = Math.min(MOST_FETCH_BYTES, 4 * bytes);
+        } else {
+            span = Math.max(1, Math.min((offset - from) / 2, offset - reached));
+        }
+    }
+
+    /** Retention may have passed the cursor. */
+    private void skipDeleted(Failure failure, long from) {
+        long first = failure.code() == ErrorCode.OFFSET_OUT_OF_RANGE
+                ? Positions.find(call, new TopicPartition(call.name(), partition), Positions.START)
+                : 0;
+        if (first <= from) {
+            throw new RequestException(failure.code(), "partition " + partition + ": " + failure.message());
+        }
+        start = first;
+        offset = query.isBackward() ? offset : first;
+    }
+
+    private void take(FetchedRecords records) {
+        long until = System.nanoTime() + nanos; // what was fetched gets time of its own
+        Optional<Record> waiting = compute(() -> take(records.next(), records, until));
+        while (waiting.isPresent()) {
+            Record record = waiting.get();
+            decoder.load(record, this::compute);
+            waiting = compute(() -> take(record, records, until));
+        }
+    }
+
+    /** Stops at a record whose schema has to be fetched, and returns that record. */
+    private Optional<Record> take(@Nullable Record first, FetchedRecords records, long until) {
+        for (Record record = first; record != null; record = records.next()) {
+            if (!decoder.isLoaded(record)) {
+                return Optional.of(record);
+            }
+            RecordDecoder.Content key = decoder.content(record.key());
+            RecordDecoder.Content value = decoder.content(record.value());
+            if (query.search().test(key::text, value::text, record.headers())) {
+                found.add(RecordView.of(partition, record, key, value, query.search(), ANSWER_BYTES / query.limit()));
+            }
+            offset = query.isBackward() ? record.offset() : record.offset() + 1;
+            if (found.size() == query.limit() || (System.nanoTime() - until > 0 && isLate())) {
+                return Optional.empty();
+            }
+        }
+        offset = records.cursorAtEnd();
+        return Optional.empty();
+    }
+
+    private <T> T compute(Supplier<T> work) {
+        return THREADS.call(List.of(call.client().session().user()), work);
+    }
+}

@@ -1,0 +1,91 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.config.Quantities;
+import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.DescribeQuotas;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Quotas. As on the command line, the name {@code *} stands for the default of each user, client id or address. */
+final class QuotaCalls {
+    private static final String EACH = "*";
+
+    /** The limits are texts by Kafka's names, because the API rounds numbers. */
+    private record Row(
+            String name,
+            Optional<String> user,
+            Optional<String> clientId,
+            Optional<String> ip,
+            Map<String, String> limits) {}
+
+    private QuotaCalls() {}
+
+    static Object list(Call call) {
+        return call.page(
+                call.ask(new DescribeQuotas()).quotas().entrySet().stream()
+                        .map(each -> row(each.getKey(), each.getValue()))
+                        .sorted(Comparator.comparing(Row::name)),
+                Row::name);
+    }
+
+    /** A limit of null is removed. Limits that are not named stay. */
+    static Object alter(Call call) {
+        Fields fields = call.fields().only("user", "clientId", "ip", "limits");
+        Map<QuotaType, Double> set = new HashMap<>();
+        List<QuotaType> remove = new ArrayList<>();
+        fields.texts("limits")
+                .forEach((name, value) -> value.ifPresentOrElse(
+                        text -> set.put(type(name), limit(type(name), text)), () -> remove.add(type(name))));
+        if (set.isEmpty() && remove.isEmpty()) {
+            throw Fields.invalid("'limits' is missing; an example is {\"producer_byte_rate\": \"10MiB\"}");
+        }
+        QuotaEntity entity = new QuotaEntity(name(fields, "user"), name(fields, "clientId"), name(fields, "ip"));
+        call.ask(new AlterQuotas(entity, set, remove, false));
+        return Call.DONE;
+    }
+
+    private static Row row(QuotaEntity entity, Map<QuotaType, Double> limits) {
+        Map<String, String> named = new TreeMap<>();
+        limits.forEach((type, limit) -> named.put(
+                type.key(), BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString()));
+        return new Row(entity.toString(), shown(entity.user()), shown(entity.clientId()), shown(entity.ip()), named);
+    }
+
+    private static Optional<String> shown(Optional<String> name) {
+        return name.map(text -> text.equals(QuotaEntity.DEFAULT) ? EACH : text);
+    }
+
+    private static Optional<String> name(Fields fields, String field) {
+        return fields.text(field).map(text -> text.equals(EACH) ? QuotaEntity.DEFAULT : text);
+    }
+
+    private static QuotaType type(String name) {
+        return Stream.of(QuotaType.values())
+                .filter(type -> type.key().equals(name))
+                .findFirst()
+                .orElseThrow(() -> Fields.invalid("'" + name + "' is no quota; allowed are "
+                        + Stream.of(QuotaType.values()).map(QuotaType::key).collect(Collectors.joining(", "))));
+    }
+
+    private static double limit(QuotaType type, String text) {
+        boolean isBytes = type == QuotaType.PRODUCER_BYTE_RATE || type == QuotaType.CONSUMER_BYTE_RATE;
+        try {
+            return isBytes && text.matches(".{1,40}[bBkKmMgGtT]")
+                    ? (double) Quantities.bytes(text)
+                    : Double.parseDouble(text);
+        } catch (IllegalArgumentException | ArithmeticException _) {
+            throw Fields.invalid(type.key() + " is '" + text + "'; allowed is a number above 0"
+                    + (isBytes ? ", or a size such as 10MiB" : ""));
+        }
+    }
+}

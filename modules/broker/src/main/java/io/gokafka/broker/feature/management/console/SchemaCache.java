@@ -1,0 +1,64 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaDependency;
+import io.gokafka.api.schema.ParsedSchema;
+import io.gokafka.api.schema.ReferencedSchema;
+import io.gokafka.api.schema.SchemaFormats;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The parsed schemas that the console has used last. An id never changes its meaning. Safe for use by several threads. */
+public final class SchemaCache {
+    private static final int MOST_SCHEMAS = 256;
+    private static final long MOST_CHARACTERS = 4 << 20;
+
+    private record Entry(ParsedSchema schema, long characters) {}
+
+    private final SchemaFormats formats;
+    private final LinkedHashMap<Integer, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private long characters;
+
+    /** The formats are loaded when the first schema is parsed. */
+    public SchemaCache(SchemaFormats formats) {
+        this.formats = formats;
+    }
+
+    /**
+     * Parses a schema, which is CPU work. The caller has got the definition from the registry with the user's rights.
+     *
+     * @throws SchemaException when the format is not installed, or refuses the schema
+     */
+    ParsedSchema parse(int id, SchemaDefinition definition, List<SchemaDependency> dependencies) {
+        Entry entry = cached(id);
+        if (entry != null) {
+            return entry.schema();
+        }
+        Map<String, ReferencedSchema> references = new LinkedHashMap<>();
+        dependencies.forEach(each -> references.putIfAbsent(
+                each.reference().name(),
+                new ReferencedSchema(each.reference().name(), each.schema().text())));
+        ParsedSchema schema = formats.get(definition.type()).parse(definition.text(), List.copyOf(references.values()));
+        long size = definition.text().length()
+                + references.values().stream()
+                        .mapToLong(each -> each.text().length())
+                        .sum();
+        add(id, new Entry(schema, size));
+        return schema;
+    }
+
+    private synchronized @Nullable Entry cached(int id) {
+        return entries.get(id);
+    }
+
+    private synchronized void add(int id, Entry entry) {
+        if (entries.putIfAbsent(id, entry) == null) {
+            characters += entry.characters();
+        }
+        while (entries.size() > 1 && (entries.size() > MOST_SCHEMAS || characters > MOST_CHARACTERS)) {
+            characters -= entries.pollFirstEntry().getValue().characters();
+        }
+    }
+}

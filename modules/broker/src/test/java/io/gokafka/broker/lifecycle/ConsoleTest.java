@@ -1,0 +1,266 @@
+package io.gokafka.broker.lifecycle;
+
+import static io.gokafka.broker.lifecycle.ConsoleBrokers.objects;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonObject;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Compression;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DeleteRecords;
+import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.FindTransactionCoordinator;
+import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.tck.consensus.Await;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The console's API on whole brokers. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+final class ConsoleTest {
+    private ConsoleBrokers cluster;
+
+    @BeforeAll
+    void start(@TempDir Path folder) {
+        cluster = new ConsoleBrokers(folder, 1);
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    private void create(String topic, int partitions) {
+        cluster.ask(new CreateTopic(topic, partitions, 1, Map.of(), false));
+    }
+
+    private static List<String> places(JsonObject step) {
+        return objects(step, "records").stream()
+                .map(record -> record.get("partition") + "@" + record.get("offset"))
+                .toList();
+    }
+
+    /** All records that a query finds, step by step. */
+    private List<String> read(String topic, String query) {
+        List<String> places = new ArrayList<>();
+        String cursor = "";
+        for (long left = 1; left > 0; ) {
+            JsonObject step = cluster.json("GET topics/" + topic + "/records?" + query + "&cursor=" + cursor, "");
+            places.addAll(places(step));
+            cursor = step.get("cursor").getAsString();
+            left = step.get("left").getAsLong();
+        }
+        return places;
+    }
+
+    @Test
+    void readingBackwardGivesTheSameRecordsInReverse() {
+        create("mixed", 3);
+        Random random = new Random(1);
+        for (int i = 0; i < 30; i++) {
+            String padding = "x".repeat(i % 3 == 0 ? 60_000 : 10); // several fetches, and some that fall short
+            String[] values = IntStream.range(0, 1 + random.nextInt(12))
+                    .mapToObj(_ -> "{\"n\":" + random.nextInt(10) + ",\"pad\":\"" + padding + "\"}")
+                    .toArray(String[]::new);
+            RecordBatch batch = TestBatches.at(TestBatches.TIME + 100L * i, values);
+            cluster.produce("mixed", i % 2, i % 5 == 0 ? TestBatches.compressed(batch, Compression.GZIP) : batch);
+        }
+        cluster.ask(new DeleteRecords("mixed", 0, 3, Duration.ofSeconds(20)));
+
+        for (String query : List.of("limit=17", "limit=200", "limit=3&filter=n%3D7")) {
+            List<String> forward = read("mixed", query);
+            assertFalse(forward.isEmpty());
+            assertEquals(forward.reversed(), read("mixed", query + "&direction=backward"), query);
+        }
+        JsonObject page = cluster.json("GET topics/mixed/records?partition=0&from=10&limit=2", "");
+        assertEquals(List.of("0@10", "0@11"), places(page));
+        assertEquals(7, page.get("behind").getAsLong());
+        String before = "GET topics/mixed/records?direction=backward&limit=2&cursor=";
+        assertEquals(
+                List.of("0@9", "0@8"),
+                places(cluster.json(before + page.get("began").getAsString(), "")));
+    }
+
+    @Test
+    void hugeBatchIsSearchedBackwardWhole() {
+        create("huge", 1);
+        cluster.produce(
+                "huge",
+                0,
+                TestBatches.plain(
+                        IntStream.range(0, 45_000).mapToObj(i -> "v" + i).toArray(String[]::new)));
+
+        assertEquals(
+                List.of("0@44999", "0@25000", "0@24999", "0@4999", "0@0"),
+                read("huge", "direction=backward&regex=true&search=%5Ev(0%7C4999%7C24999%7C25000%7C44999)$"));
+    }
+
+    @Test
+    void partitionWithoutALeaderHidesOnlyItsOwnRecords(@TempDir Path folder) {
+        try (ConsoleBrokers two = new ConsoleBrokers(folder, 2)) {
+            List<List<BrokerId>> replicas = List.of(List.of(new BrokerId("node0")), List.of(new BrokerId("node1")));
+            two.ask(new CreateTopic("split", 0, 0, Map.of(), false, replicas));
+            two.produce("split", 0, TestBatches.plain("here"));
+            two.produce("split", 1, TestBatches.plain("gone"));
+            two.stopLast();
+
+            JsonObject step = two.json("GET topics/split/records?partial=true&direction=backward", "");
+
+            assertEquals(List.of("0@0"), places(step));
+            assertEquals("0:0,1:?", step.get("cursor").getAsString());
+            assertEquals(
+                    1, objects(step, "failures").getFirst().get("partition").getAsInt());
+        }
+    }
+
+    @Test
+    void bytesAreWrittenAgainAsTheyAre() {
+        create("binary", 1);
+        cluster.json(
+                "POST topics/binary/records",
+                "{'valueBase64':'/wBoaQ==','headers':[{'name':'h','valueBase64':'gA=='}]}");
+
+        JsonObject record = objects(cluster.json("GET topics/binary/records?search=HI", ""), "records")
+                .getFirst();
+
+        assertEquals("/wBoaQ==", record.getAsJsonObject("value").get("text").getAsString());
+        assertEquals(
+                "[{\"start\":2,\"end\":4}]",
+                record.getAsJsonObject("value").get("hits").toString());
+        assertTrue(record.get("headers").toString().contains("gA=="));
+        cluster.assertRefused("not Base64", "POST topics/binary/records", "{'valueBase64':'?'}");
+    }
+
+    @Test
+    void onePartitionIsResetToANumberThatItHas() {
+        create("work", 2);
+        cluster.produce("work", 1, TestBatches.plain("a", "b", "c"));
+        cluster.ask(new FindCoordinator("workers"));
+        cluster.ask(new CommitOffsets(
+                "workers", Optional.empty(), Map.of(new TopicPartition("work", 1), CommittedOffset.of(0))));
+        cluster.ask(new DeleteRecords("work", 1, 1, Duration.ofSeconds(20)));
+        String offsets = "GET groups/workers/offsets?topic=work&partition=1";
+        assertEquals(
+                1,
+                objects(cluster.json(offsets, ""), "items")
+                        .getFirst()
+                        .get("next")
+                        .getAsLong());
+
+        JsonObject preview = cluster.json("GET groups/workers/reset?topic=work&partition=1&to=2", "");
+        cluster.json("PUT groups/workers/offsets", preview.toString());
+
+        assertEquals(1, objects(preview, "offsets").size());
+        assertEquals(
+                1,
+                objects(cluster.json(offsets, ""), "items")
+                        .getFirst()
+                        .get("lag")
+                        .getAsLong());
+        cluster.assertRefused("from 1 to 3", "GET groups/workers/reset?topic=work&partition=1&to=4", "");
+        cluster.assertRefused("needs its topic", "GET groups/workers/reset?partition=1&to=2", "");
+    }
+
+    @Test
+    void openTransactionIsListedAndAborted() {
+        create("paid", 1);
+        cluster.ask(new FindTransactionCoordinator("payer"));
+        InitProducer.Result id = cluster.ask(new InitProducer(
+                Optional.of(new InitProducer.Transactional("payer", Duration.ofMinutes(10), Optional.empty()))));
+        ProducerIdentity producer = new ProducerIdentity(id.producerId(), id.producerEpoch());
+        cluster.ask(new JoinTransaction(
+                "payer", producer, List.of(new TopicPartition("paid", 0)), Optional.empty(), false));
+        Await.until(
+                "it is listed",
+                () -> cluster.json("GET transactions", "").toString().contains("\"ongoing\""));
+        assertTrue(cluster.json("GET transactions/payer", "").toString().contains("\"topic\":\"paid\""));
+
+        cluster.json("POST transactions/payer/abort", "");
+
+        Await.until(
+                "it has ended",
+                () -> cluster.json("GET transactions/payer", "")
+                        .get("openMillis")
+                        .isJsonNull());
+        cluster.assertRefused("no open transaction", "POST transactions/payer/abort", "");
+    }
+
+    @Test
+    void quotaIsSetAndRemoved() {
+        cluster.json(
+                "PATCH quotas",
+                "{'clientId':'*','user':'zoe','limits':{'producer_byte_rate':'10MiB','request_percentage':0.125}}");
+        JsonObject quota = objects(cluster.json("GET quotas", ""), "items").getFirst();
+        assertEquals("user 'zoe', each client id", quota.get("name").getAsString());
+        assertEquals(
+                "{\"producer_byte_rate\":\"10485760\",\"request_percentage\":\"0.125\"}",
+                quota.get("limits").toString());
+        cluster.assertRefused("10MiB", "PATCH quotas", "{'user':'zoe','limits':{'producer_byte_rate':'fast'}}");
+        cluster.assertRefused("INVALID", "PATCH quotas", "{'user':'zoe','limits':{'producer_byte_rate':'NaN'}}");
+
+        cluster.json(
+                "PATCH quotas",
+                "{'clientId':'*','user':'zoe','limits':{'producer_byte_rate':null,'request_percentage':null}}");
+
+        assertEquals(0, cluster.json("GET quotas", "").get("total").getAsInt());
+    }
+
+    @Test
+    void settingsWithAnEffectComeFirst() {
+        cluster.ask(new CreateTopic("tuned", 1, 1, Map.of("flush.ms", "5", "segment.ms", "60000"), false));
+
+        List<JsonObject> settings =
+                objects(cluster.json("GET topics/tuned/settings?sort=effect&limit=100", ""), "items");
+
+        assertEquals("segment.ms", settings.getFirst().get("name").getAsString());
+        List<JsonObject> rest = settings.stream()
+                .dropWhile(each -> each.get("effective").getAsBoolean())
+                .toList();
+        assertEquals("flush.ms", rest.getFirst().get("name").getAsString());
+        assertTrue(rest.stream().noneMatch(each -> each.get("effective").getAsBoolean()));
+    }
+
+    @Test
+    void consoleOnLoopbackWritesOnlyForItsOwnPages() {
+        String own = "Gokafka-Console: 1";
+        for (List<String> headers : List.of(
+                List.of("Host: localhost", "Origin: http://other.test", "Content-Type: text/plain"),
+                List.of("Host: localhost", own, "Sec-Fetch-Site: cross-site"),
+                List.of("Host: localhost", own, "Sec-Fetch-Site: same-site"),
+                List.of("Host: rebound.test", own, "Sec-Fetch-Site: same-origin"),
+                List.of("Host: localhost", own, "X-Forwarded-For: 192.0.2.7"))) {
+            String[] lines = headers.toArray(String[]::new);
+            assertEquals(
+                    403, cluster.send("POST topics", "{'name':'own'}", lines).status(), headers.toString());
+        }
+        assertEquals(
+                403,
+                cluster.send("OPTIONS topics", "", "Host: localhost", "Access-Control-Request-Headers: gokafka-console")
+                        .status());
+        assertEquals(
+                200,
+                cluster.send("POST topics", "{'name':'own'}", "Host: localhost", own)
+                        .status());
+    }
+}

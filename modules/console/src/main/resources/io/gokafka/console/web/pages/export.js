@@ -1,0 +1,61 @@
+// Records outside of the console: as JSON lines, which 'gokafka produce --input json' reads, and as a command.
+import { command } from '../format.js';
+import { isCut } from './content.js';
+import { isSearch, loadWhole, offsetsOf } from './scan.js';
+
+export const isWhole = record =>
+  record.headers.length === record.headerCount && ![record.key, record.value, ...record.headers.map(header => header.value)].some(isCut);
+
+/** A record with all of its bytes. Throws if the API cannot give them all. */
+export async function whole(topic, listed) {
+  const record = isWhole(listed) ? listed : await loadWhole(topic, listed);
+  if (!isWhole(record)) throw new Error(`offset ${record.offset} of partition ${record.partition} is too large for the console; use "Copy as command"`);
+  return record;
+}
+
+/** Decoded JSON is put in as it is, so that large numbers stay exact. */
+function field(name, part) {
+  if (!part) return `"${name}":null`;
+  if (!part.decoded) return `"${name}${part.base64 ? 'Base64' : ''}":${JSON.stringify(part.text)}`;
+  const { json, schemaId, message } = part.decoded;
+  return `"${name}":${json},"${name}SchemaId":${schemaId}${message ? `,"${name}Message":${JSON.stringify(message)}` : ''}`;
+}
+
+/** As 'gokafka consume --decode --output json' writes a record. */
+export async function jsonLine(topic, listed) {
+  const { partition, offset, timestamp, key, value, headers } = await whole(topic, listed);
+  const named = headers.map(header => `{"key":${JSON.stringify(header.name)},${field('value', header.value)}}`);
+  return `${JSON.stringify({ topic, partition, offset, timestamp }).slice(0, -1)},${field('key', key)},${field('value', value)},"headers":[${named}]}`;
+}
+
+export async function download(topic, records) {
+  const lines = [];
+  for (const record of records) lines.push(await jsonLine(topic, record), '\n');
+  const href = URL.createObjectURL(new Blob(lines, { type: 'application/x-ndjson' }));
+  Object.assign(document.createElement('a'), { href, download: `${topic}.jsonl` }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60000);
+}
+
+const isDecoded = record => !!(record.key?.decoded || record.value?.decoded);
+
+export const recordCommand = (session, topic, record) =>
+  command(session, 'consume', { topic, partition: record.partition, from: record.offset, 'max-messages': 1, decode: isDecoded(record) });
+
+/** The command names the offsets that the page has passed, so it gives the same records later too. */
+export function pageCommand(session, topic, query, { low, high, records }) {
+  const [firsts, ends] = [low, high].map(cursor => (cursor ? offsetsOf(cursor) : new Map()));
+  const ranges = [...firsts].filter(([partition, first]) => query.live || ends.get(partition) > first)
+    .map(([partition, first]) => `${partition}:${first}-${query.live ? '' : ends.get(partition) - 1}`);
+  if (!ranges.length) throw new Error('this page has no records; read some first');
+  return command(session, 'consume', {
+    topic,
+    offsets: ranges.join(','),
+    search: query.search,
+    regex: !!(query.search && query.regex),
+    in: query.search && query.in,
+    filter: query.filter,
+    isolation: query.committed && 'read_committed',
+    follow: !!query.live,
+    decode: isSearch(query) || !!query.live || records.some(isDecoded),
+  });
+}

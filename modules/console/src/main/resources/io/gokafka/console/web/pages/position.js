@@ -1,0 +1,44 @@
+// Where a consumer group stands in the partition whose records are shown, and skipping the record there.
+import { html } from '../lib.js';
+import { call, path, useApi } from '../api.js';
+import { recordLink } from '../address.js';
+import { plural, visible } from '../format.js';
+import { Change } from '../forms.js';
+import { Problem } from '../ui.js';
+import { isSearch, offsetsOf } from './scan.js';
+
+/** Gives its child the record that the group reads next, if that record is on the page. */
+export function GroupPosition({ topic, query, scan, children }) {
+  const { group, partition } = query;
+  const { data, error } = useApi(path`groups/${group}/offsets`, { topic, partition });
+  const row = data?.items[0];
+  const isOnPage = row?.next != null && scan.low && !isSearch(query) && offsetsOf(scan.low).get(row.partition) <= row.next;
+  const record = isOnPage ? scan.records.find(each => each.offset >= row.next) : undefined;
+  return html`
+    <${Problem} error=${error} />
+    ${row?.next != null && html`
+      <div class="notice row">
+        <p class="grow" role="status">
+          Group <a href=${path`#/groups/${group}`}>${visible(group)}</a> stands at offset ${row.next} of partition ${row.partition}${row.lag === 0
+            ? ', and has read all records.' : row.lag ? `, with a lag of ${plural(row.lag, 'record')}.` : '.'}
+        </p>
+        ${record && html`<${Skip} topic=${topic} group=${group} record=${record} reader=${row.clientId} />`}
+        ${!record && !scan.busy && row.lag > 0 && html`<a href=${recordLink(topic, row.partition, row.next, group)}>Show that record</a>`}
+      </div>`}
+    ${children(record)}`;
+}
+
+function Skip({ topic, group, record: { partition, offset }, reader }) {
+  const skip = async () => {
+    const preview = await call('GET', path`groups/${group}/reset`, { topic, partition, to: offset + 1 });
+    if (preview.offsets[0].before > offset) throw new Error('the group has passed this record meanwhile; nothing was changed');
+    await call('PUT', path`groups/${group}/offsets`, preview);
+    return `Group ${group} has skipped offset ${offset}.`;
+  };
+  // The key closes the dialog when the group moves on, so that it never skips another record than the one that was seen.
+  return html`
+    <${Change} key=${offset} label="Skip this record" submit="Skip" primary action=${skip}>
+      <p>Group ${visible(group)} will go on at offset ${offset + 1} of partition ${partition}, and will not process offset ${offset}. The record stays in the topic.</p>
+      ${reader != null && html`<p class="notice warn">Client ${visible(reader)} reads this partition. Stop the group's consumers first, or the change is refused.</p>`}
+    <//>`;
+}

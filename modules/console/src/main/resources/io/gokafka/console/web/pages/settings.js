@@ -1,0 +1,43 @@
+// The settings of a topic, in units that people read.
+import { html } from '../lib.js';
+import { call } from '../api.js';
+import { duration, durationInput, size, sizeInput } from '../format.js';
+import { Change, Field } from '../forms.js';
+import { List } from '../table.js';
+import { Badge } from '../ui.js';
+
+const UNITS = [
+  { suffix: '.ms', show: duration, input: durationInput, hint: 'A time such as 90s, 12h or 7d. A plain number is milliseconds. ' },
+  { suffix: '.bytes', show: size, input: sizeInput, hint: 'A size such as 512KiB or 2GiB. A plain number is bytes. ' },
+];
+
+/** Only the settings that have an effect take units. */
+const unitOf = ({ name, value, effective }) => (effective && /^-?\d+$/.test(value) ? UNITS.find(unit => name.endsWith(unit.suffix)) : undefined);
+
+function Value(setting) {
+  const { value, changed } = setting;
+  const unit = unitOf(setting);
+  const isUnlimited = value < 0 || value > Number.MAX_SAFE_INTEGER;
+  return html`
+    ${changed && html`<${Badge}>changed<//>`} ${unit
+      ? html`${isUnlimited ? 'no limit' : unit.show(Number(value))}${!isUnlimited && value > 0 && html`<p><small>${value}</small></p>`}`
+      : html`<code>${value || '–'}</code>`}`;
+}
+
+function Edit({ at, setting }) {
+  const { name, value, documentation } = setting;
+  const unit = unitOf(setting);
+  return html`
+    <${Change} label="Change" title="Change ${name}" submit="Save"
+      action=${fields => call('PATCH', at, { settings: { [name]: fields.value || null } }).then(() => `Changed ${name}.`)}>
+      <p>${documentation}</p>
+      <${Field} label="Value" name="value" defaultValue=${unit ? unit.input(value) : value} hint="${unit?.hint ?? ''}Empty goes back to the default." />
+    <//>`;
+}
+
+export const Settings = ({ at }) => html`
+  <${List} label="Settings" from="${at}/settings" query=${{ sort: 'effect' }} search="Find a setting" columns=${[
+    ['Setting', setting => html`${setting.name} ${!setting.effective && html`<${Badge} kind="plain">no effect<//>`}<p><small>${setting.documentation}</small></p>`],
+    ['Value', Value, 'right wide'],
+    ['', setting => html`<div class="row"><${Edit} at=${at} setting=${setting} /></div>`],
+  ]} />`;

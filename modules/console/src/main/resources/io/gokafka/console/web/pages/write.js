@@ -1,0 +1,68 @@
+// Writing a new record, and writing a record again.
+import { html, Session, useContext } from '../lib.js';
+import { call, path } from '../api.js';
+import { bytes, command, pairs } from '../format.js';
+import { Change, Check, CopyCommand, Field } from '../forms.js';
+import { editable, isBinary, isCut } from './content.js';
+import { whole } from './export.js';
+
+async function send(topic, record) {
+  const written = await call('POST', path`topics/${topic}/records`, record);
+  dispatchEvent(new Event('written'));
+  return `Wrote offset ${written.offset} of partition ${written.partition}.`;
+}
+
+export function Write({ topic }) {
+  const session = useContext(Session);
+  const write = ({ key, value, headers, tombstone, ...rest }) =>
+    send(topic, { ...rest, key: key || null, value: tombstone ? null : value, headers: pairs(headers).map(([name, value]) => ({ name, value })) });
+  const asCommand = ({ key, value, headers, partition, tombstone, valueSchemaId }) => {
+    if (tombstone || headers.includes(',')) throw new Error('the command takes neither a tombstone nor a comma in a header');
+    const schema = valueSchemaId && `id:${valueSchemaId}`;
+    return command(session, 'produce', { topic, 'value-schema': schema, partition, key, headers: pairs(headers).map(pair => pair.join('=')).join(',') }, '--', value);
+  };
+  return html`
+    <${Change} label="Write a record" submit="Write" primary action=${write}>
+      <${Field} label="Key" name="key" />
+      <${Field} label="Value" name="value" rows="5" />
+      <${Check} name="tombstone" label="A tombstone: no value at all" />
+      <${Field} label="Schema id" name="valueSchemaId" inputmode="numeric" hint="With an id, the value is JSON that this schema encodes." />
+      <${Field} label="Headers" name="headers" rows="2" hint="One NAME=VALUE on each line." />
+      <${Field} label="Partition" name="partition" inputmode="numeric" hint="Empty chooses it by the key." />
+      <div class="row"><${CopyCommand} text=${asCommand} /></div>
+    <//>`;
+}
+
+const asItIs = (name, part) => (part?.base64 ? { [`${name}Base64`]: part.text } : { [name]: part?.text ?? null });
+
+/** What was not edited keeps its bytes. A text area changes the line ends. */
+function edited(name, part, typed) {
+  if (typed === undefined || typed === (part ? editable(part).replace(/\r\n?/g, '\n') : '')) return asItIs(name, part);
+  return { [name]: typed, [`${name}SchemaId`]: part?.decoded?.schemaId, [`${name}Message`]: part?.decoded?.message };
+}
+
+function Editor({ label, name, part, rows }) {
+  if (part && (isBinary(part) || isCut(part))) return html`<p>The ${name} (${bytes(part.size)}) is written as it is.</p>`;
+  const hint = part ? part.decoded && `JSON that schema ${part.decoded.schemaId} encodes.` : `Empty writes no ${name}, as in this record.`;
+  return html`<${Field} label=${label} name=${name} rows=${rows} defaultValue=${part ? editable(part) : ''} hint=${hint} />`;
+}
+
+export function WriteAgain({ topic, listed }) {
+  const write = async ({ target, partition, key, value, headers }) => {
+    const record = await whole(topic, listed);
+    return send(target, {
+      partition,
+      ...edited('key', record.key, key),
+      ...edited('value', record.value, value),
+      headers: headers ? record.headers.map(header => ({ name: header.name, ...asItIs('value', header.value) })) : [],
+    });
+  };
+  return html`
+    <${Change} label="Write again" submit="Write" action=${write}>
+      <${Editor} label="Key" name="key" part=${listed.key} rows="1" />
+      <${Editor} label="Value" name="value" part=${listed.value} rows="8" />
+      ${listed.headerCount > 0 && html`<${Check} name="headers" label="Keep the headers" defaultChecked />`}
+      <${Field} label="Topic" name="target" defaultValue=${topic} required />
+      <${Field} label="Partition" name="partition" inputmode="numeric" defaultValue=${listed.partition} hint="Empty chooses it by the key." />
+    <//>`;
+}
