@@ -25,6 +25,7 @@ final class KafkaCluster implements ParameterResolver {
     static final String[] SETTINGS = {
         "group-session-timeout=6s",
         "group-heartbeat-interval=1s",
+        "group-share-heartbeat-interval=500ms",
         "retention-check-interval=1s",
         "kafka-listeners=outside://127.0.0.1:0",
         "console=write"

@@ -11,6 +11,7 @@ import io.gokafka.transport.kafka.log.LogApis;
 import io.gokafka.transport.kafka.security.SecurityApis;
 import io.gokafka.transport.kafka.server.KafkaApis;
 import io.gokafka.transport.kafka.server.ServerSettings;
+import io.gokafka.transport.kafka.share.ShareApis;
 import io.gokafka.transport.kafka.transaction.TransactionApis;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ final class ServedApis {
         all.addAll(LogApis.all(requests, topics, settings.maxFetchBytes(), settings.maxFetchSessions()));
         all.addAll(ClusterApis.all(requests, topics));
         all.addAll(GroupApis.all(requests, topics));
+        all.addAll(ShareApis.all(requests, topics, settings.maxFetchBytes()));
         all.addAll(TransactionApis.all(requests));
         all.addAll(SecurityApis.all(requests));
         all.addAll(AbsentApis.all());

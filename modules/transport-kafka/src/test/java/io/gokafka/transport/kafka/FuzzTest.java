@@ -11,6 +11,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
@@ -65,7 +66,7 @@ class FuzzTest {
     /** What waits for others is given up with its client. */
     private static CompletableFuture<?> answer(Request<?> request, ErrorCode code) {
         return switch (request) {
-            case Fetch _, JoinGroup _, SyncGroup _ -> new CompletableFuture<>();
+            case Fetch _, ShareFetch _, JoinGroup _, SyncGroup _ -> new CompletableFuture<>();
             case Produce _ -> CompletableFuture.completedFuture(new Produce.Result(0, 0));
             case Metadata _ ->
                 CompletableFuture.completedFuture(

@@ -21,12 +21,19 @@ import org.apache.kafka.common.protocol.ApiKeys;
  *     served by another broker, and would keep to this one as long as it answers
  * @param rights what the client may do
  * @param login that of the connection
+ * @param cleanups those of the connection
  */
 public record Call(
-        short version, RequestContext context, String endpoint, Runnable hangUp, Rights rights, Login login) {
+        short version,
+        RequestContext context,
+        String endpoint,
+        Runnable hangUp,
+        Rights rights,
+        Login login,
+        Cleanups cleanups) {
     /** Without security. */
     public Call(short version, RequestContext context, String endpoint, Runnable hangUp) {
-        this(version, context, endpoint, hangUp, Rights.ALL, Login.as(Session.ANONYMOUS));
+        this(version, context, endpoint, hangUp, Rights.ALL, Login.as(Session.ANONYMOUS), new Cleanups());
     }
 
     /** Whether the client may know of a topic. */

@@ -27,6 +27,11 @@ public final class GroupApis {
                 new DeleteGroupsApi(requests),
                 new ConsumerGroupHeartbeatApi(
                         requests, topics, () -> Uuid.randomUuid().toString()),
-                new ConsumerGroupDescribeApi(requests, topics));
+                new ConsumerGroupDescribeApi(requests, topics),
+                new ShareGroupHeartbeatApi(requests, topics),
+                new ShareGroupDescribeApi(requests, topics),
+                new DescribeShareGroupOffsetsApi(requests, topics),
+                new AlterShareGroupOffsetsApi(requests, topics),
+                new DeleteShareGroupOffsetsApi(requests, topics));
     }
 }

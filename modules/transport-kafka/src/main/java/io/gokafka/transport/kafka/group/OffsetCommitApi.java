@@ -77,6 +77,9 @@ final class OffsetCommitApi implements Api<OffsetCommitRequestData> {
 
     /** Clients of earlier versions know no epochs of members: they are told what Kafka tells them. */
     private static Errors error(ErrorCode code, short version) {
+        if (code == ErrorCode.UNKNOWN_GROUP && version >= MEMBER_EPOCHS) {
+            return Errors.GROUP_ID_NOT_FOUND; // the name belongs to a share group
+        }
         return code == ErrorCode.STALE_MEMBER_EPOCH && version < MEMBER_EPOCHS
                 ? Errors.UNSUPPORTED_VERSION
                 : GroupErrors.ofCommit(code);

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  * @param leaders by topic and partition; of those that are known
  * @param nodes the leaders' addresses for Kafka clients
  */
-record LeaderHints(Map<String, Map<Integer, Leader>> leaders, List<Node> nodes) {
+public record LeaderHints(Map<String, Map<Integer, Leader>> leaders, List<Node> nodes) {
     /** Nothing is known. */
     static final LeaderHints NONE = new LeaderHints(Map.of(), List.of());
 
@@ -29,15 +29,15 @@ record LeaderHints(Map<String, Map<Integer, Leader>> leaders, List<Node> nodes) 
      * @param node its number
      * @param epoch the term in which it leads
      */
-    record Leader(int node, int epoch) {}
+    public record Leader(int node, int epoch) {}
 
     /** The leader of a partition. */
-    Optional<Leader> leader(String topic, int partition) {
+    public Optional<Leader> leader(String topic, int partition) {
         return Optional.ofNullable(leaders.getOrDefault(topic, Map.of()).get(partition));
     }
 
     /** Asks the broker. The answer never fails: a client can do without it. */
-    static CompletableFuture<LeaderHints> of(Set<String> topics, Requests requests, Call call) {
+    public static CompletableFuture<LeaderHints> of(Set<String> topics, Requests requests, Call call) {
         if (topics.isEmpty()) {
             return CompletableFuture.completedFuture(NONE);
         }

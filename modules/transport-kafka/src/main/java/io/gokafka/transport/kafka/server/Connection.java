@@ -282,6 +282,7 @@ final class Connection {
             answers.dropRest(sentAll);
             onEnd.accept(this);
             ended.countDown();
+            dispatcher.end();
         }
     }
 

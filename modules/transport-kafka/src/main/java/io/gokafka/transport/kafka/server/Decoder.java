@@ -3,7 +3,9 @@ package io.gokafka.transport.kafka.server;
 import io.gokafka.api.security.PortLimits;
 import io.gokafka.transport.kafka.api.Api;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -20,6 +22,9 @@ final class Decoder {
 
     /** Producers and consumers of many partitions send such requests all the time, and must not queue behind other clients. */
     private static final int CHEAP_PARTITIONS = 8 * PortLimits.CHEAP_PARTS;
+
+    private static final Set<ApiKeys> OF_RECORDS =
+            EnumSet.of(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE);
 
     private Decoder() {}
 
@@ -41,7 +46,7 @@ final class Decoder {
         if (bytes.remaining() > CHEAP_BYTES && !isProduce) {
             return Optional.empty();
         }
-        int parts = hasRights && (isProduce || api.key() == ApiKeys.FETCH) ? CHEAP_PARTITIONS : PortLimits.CHEAP_PARTS;
+        int parts = hasRights && OF_RECORDS.contains(api.key()) ? CHEAP_PARTITIONS : PortLimits.CHEAP_PARTS;
         if (!KeyedArrays.areCheap(api.key(), version, bytes, parts)) {
             return Optional.empty();
         }

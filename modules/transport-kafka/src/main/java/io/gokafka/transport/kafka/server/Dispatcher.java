@@ -7,6 +7,7 @@ import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Session;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.Cleanups;
 import io.gokafka.transport.kafka.api.Login;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
@@ -39,6 +40,7 @@ final class Dispatcher {
     private final String endpoint;
     private final Rights rights;
     private final Throttle throttle;
+    private final Cleanups cleanups = new Cleanups();
 
     /** For requests that come to the listener with this {@linkplain Call#endpoint name}. */
     Dispatcher(String endpoint, Rights rights, Throttle throttle) {
@@ -63,6 +65,11 @@ final class Dispatcher {
         return dispatch(frame.api(), frame, remote, login, throttled);
     }
 
+    /** The connection has closed, and no request follows. */
+    void end() {
+        cleanups.run();
+    }
+
     private <Q extends ApiMessage> PendingAnswer dispatch(
             Api<Q> api, Frame frame, String remote, Login login, @Nullable ThrottledProduce throttled)
             throws InterruptedException {
@@ -82,7 +89,7 @@ final class Dispatcher {
                 : null;
         AtomicBoolean isLast = new AtomicBoolean();
         RequestContext client = new RequestContext(text(header.clientId()), remote, BrokerProof.NONE, session);
-        Call call = new Call(version, client, endpoint, () -> isLast.set(true), rights, login);
+        Call call = new Call(version, client, endpoint, () -> isLast.set(true), rights, login, cleanups);
         boolean staysHere = cheap.isPresent() || Login.isStep(api.key()) || (hasRights && WAITING.contains(api.key()));
         CompletableFuture<? extends ApiMessage> answer =
                 staysHere ? api.answer(body, call) : answerOnCpuThreads(api, body, call);

@@ -26,6 +26,7 @@ import org.apache.kafka.common.protocol.types.Type;
 final class KeyedArrays {
     private static final List<String> NAME = List.of("name");
     private static final List<String> TOPIC = List.of("topic");
+    private static final List<String> TOPIC_ID = List.of("topic_id");
     private static final List<String> PARTITION = List.of("partition_index");
     private static final List<String> RESOURCE = List.of("resource_type", "resource_name");
     private static final List<String> WHOLE_ELEMENT = List.of();
@@ -51,6 +52,9 @@ final class KeyedArrays {
                     ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                     Map.of("resources", RESOURCE, "configs", List.of("name", "config_operation"))),
             entry(ApiKeys.ALTER_REPLICA_LOG_DIRS, Map.of("dirs", List.of("path"), "topics", NAME)),
+            entry(ApiKeys.SHARE_FETCH, Map.of("topics", TOPIC_ID, "partitions", PARTITION)),
+            entry(ApiKeys.SHARE_ACKNOWLEDGE, Map.of("topics", TOPIC_ID, "partitions", PARTITION)),
+            entry(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, Map.of("topics", List.of("topic_name"))),
             entry(ApiKeys.UPDATE_FEATURES, Map.of("feature_updates", List.of("feature"))),
             entry(
                     ApiKeys.ADD_PARTITIONS_TO_TXN,

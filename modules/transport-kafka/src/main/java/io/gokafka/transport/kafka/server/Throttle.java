@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -119,12 +120,24 @@ final class Throttle {
                                 first.unreserved(QuotaType.PRODUCER_BYTE_RATE, bytes))
                         : 0);
         return answer -> {
-            int millis =
-                    Math.max(Math.max(ofRequest, pauseMillis), key == ApiKeys.FETCH ? countFetched(answer, client) : 0);
+            int ofRecords = key == ApiKeys.FETCH ? countFetched(answer, client) : countAcquired(answer, client);
+            int millis = Math.max(Math.max(ofRequest, pauseMillis), ofRecords);
             if (millis > 0 && key.messageType.responseSchemas()[version].get("throttle_time_ms") != null) {
                 tell(answer, millis);
             }
         };
+    }
+
+    /** Acquired records are sent even over the quota: without them the member would hold locks that it does not know of. */
+    private int countAcquired(ApiMessage answer, RequestContext client) {
+        if (!(answer instanceof ShareFetchResponseData fetched)) {
+            return 0;
+        }
+        long bytes = fetched.responses().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .mapToLong(partition -> partition.records().sizeInBytes())
+                .sum();
+        return use(client, QuotaType.CONSUMER_BYTE_RATE, bytes);
     }
 
     private int countFetched(ApiMessage answer, RequestContext client) {

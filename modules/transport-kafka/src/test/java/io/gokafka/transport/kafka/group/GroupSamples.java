@@ -1,12 +1,15 @@
 package io.gokafka.transport.kafka.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.DeleteOffsets;
+import io.gokafka.api.request.DeleteShareOffsets;
 import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
@@ -16,6 +19,8 @@ import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -24,10 +29,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -45,6 +53,8 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
@@ -57,6 +67,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 final class GroupSamples {
     static final TopicPartition FIRST = new TopicPartition("orders", 0);
     private static final String GROUP = "readers";
+    private static final String WORKERS = "workers";
 
     private GroupSamples() {}
 
@@ -91,6 +102,27 @@ final class GroupSamples {
                 new ConsumerGroupDescribeRequestData()
                         .setGroupIds(List.of("sharers"))
                         .setIncludeAuthorizedOperations(true);
+            case SHARE_GROUP_HEARTBEAT ->
+                new ShareGroupHeartbeatRequestData()
+                        .setGroupId(WORKERS)
+                        .setMemberId("m")
+                        .setSubscribedTopicNames(List.of("orders"));
+            case SHARE_GROUP_DESCRIBE ->
+                new ShareGroupDescribeRequestData()
+                        .setGroupIds(List.of(WORKERS))
+                        .setIncludeAuthorizedOperations(true);
+            case DESCRIBE_SHARE_GROUP_OFFSETS ->
+                new DescribeShareGroupOffsetsRequestData()
+                        .setGroups(
+                                List.of(new DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup()
+                                        .setGroupId(WORKERS)
+                                        .setTopics(null)));
+            case ALTER_SHARE_GROUP_OFFSETS -> new AlterShareGroupOffsetsRequestData().setGroupId(WORKERS);
+            case DELETE_SHARE_GROUP_OFFSETS ->
+                new DeleteShareGroupOffsetsRequestData()
+                        .setGroupId(WORKERS)
+                        .setTopics(List.of(new DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic()
+                                .setTopicName("orders")));
             default -> throw new AssertionError("there is no sample of " + key);
         };
     }
@@ -120,7 +152,28 @@ final class GroupSamples {
                         request -> new LeaveGroup.Result(request.members().stream()
                                 .map(_ -> Optional.<Failure>empty())
                                 .toList()))
-                .with(DescribeGroup.class, request -> request.group().equals(GROUP) ? classic() : consumer())
+                .with(DescribeGroup.class, request -> switch (request.group()) {
+                    case GROUP -> classic();
+                    case WORKERS ->
+                        new DescribeGroup.Result(
+                                WORKERS,
+                                GroupState.STABLE,
+                                2,
+                                consumer().members(),
+                                GroupType.SHARE,
+                                "share",
+                                "simple");
+                    default -> consumer();
+                })
+                .with(
+                        ShareGroupHeartbeat.class,
+                        _ -> new ShareGroupHeartbeat.Result(5, Duration.ofSeconds(3), Optional.of(List.of(FIRST))))
+                .with(
+                        DescribeShareOffsets.class,
+                        _ -> new DescribeShareOffsets.Result(
+                                List.of(new QueueFigures(WORKERS, "orders", 0, 3, 4, 5, 0, 0, 0, 0, -1)), Map.of()))
+                .with(AlterShareOffsets.class, _ -> new AlterShareOffsets.Result(Map.of()))
+                .with(DeleteShareOffsets.class, _ -> new DeleteShareOffsets.Result(Map.of()))
                 .with(
                         ListGroups.class,
                         _ -> new ListGroups.Result(List.of(

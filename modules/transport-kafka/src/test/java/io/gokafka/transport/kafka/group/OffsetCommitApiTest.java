@@ -87,10 +87,11 @@ class OffsetCommitApiTest {
     }
 
     @Test
-    void generationOfAGroupThatIsNotThereIsIllegal() {
+    void aMissingGroupIsAnIllegalGenerationOnlyForOldClients() {
         broker.failing(ErrorCode.UNKNOWN_GROUP);
 
-        assertEquals(Map.of("orders-0", Errors.ILLEGAL_GENERATION), errors(commit(request(named("orders", 0)), 9)));
+        assertEquals(Map.of("orders-0", Errors.ILLEGAL_GENERATION), errors(commit(request(named("orders", 0)), 8)));
+        assertEquals(Map.of("orders-0", Errors.GROUP_ID_NOT_FOUND), errors(commit(request(named("orders", 0)), 9)));
     }
 
     @Test

@@ -11,7 +11,16 @@ final class PassingGroupErrorsTest {
 
     /** A broker that is starting may not have heard of any topic. */
     @ParameterizedTest
-    @EnumSource(names = {"OFFSET_COMMIT", "TXN_OFFSET_COMMIT", "OFFSET_FETCH"})
+    @EnumSource(
+            names = {
+                "OFFSET_COMMIT",
+                "TXN_OFFSET_COMMIT",
+                "OFFSET_FETCH",
+                "SHARE_GROUP_HEARTBEAT",
+                "SHARE_GROUP_DESCRIBE",
+                "ALTER_SHARE_GROUP_OFFSETS",
+                "DELETE_SHARE_GROUP_OFFSETS"
+            })
     void clientsTryAgainAfterAPassingFailure(ApiKeys key) {
         PassingErrors.assertRetried(
                 key,

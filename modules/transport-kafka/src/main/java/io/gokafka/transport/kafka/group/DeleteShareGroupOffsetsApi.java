@@ -1,0 +1,77 @@
+package io.gokafka.transport.kafka.group;
+
+import io.gokafka.api.request.DeleteShareOffsets;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.Answers;
+import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.KafkaErrors;
+import io.gokafka.transport.kafka.api.Uuids;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData.DeleteShareGroupOffsetsResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** Deletes what a share group without members has stored of some topics. */
+final class DeleteShareGroupOffsetsApi implements Api<DeleteShareGroupOffsetsRequestData> {
+    private final Requests requests;
+    private final TopicDirectory topics;
+
+    DeleteShareGroupOffsetsApi(Requests requests, TopicDirectory topics) {
+        this.requests = requests;
+        this.topics = topics;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.DELETE_SHARE_GROUP_OFFSETS;
+    }
+
+    @Override
+    public short oldest() {
+        return 0;
+    }
+
+    @Override
+    public short newest() {
+        return 0;
+    }
+
+    @Override
+    public CompletableFuture<DeleteShareGroupOffsetsResponseData> answer(
+            DeleteShareGroupOffsetsRequestData request, Call call) {
+
+        List<String> names = request.topics().stream()
+                .map(DeleteShareGroupOffsetsRequestTopic::topicName)
+                .distinct()
+                .toList();
+        return Answers.map(
+                requests.submit(new DeleteShareOffsets(request.groupId(), names), call.context()),
+                result -> new DeleteShareGroupOffsetsResponseData()
+                        .setResponses(names.stream()
+                                .map(name -> topic(name, result.failures(), call))
+                                .toList()),
+                failure -> new DeleteShareGroupOffsetsResponseData()
+                        .setErrorCode(KafkaErrors.coordinator(failure.code()).code())
+                        .setErrorMessage(failure.message()));
+    }
+
+    private DeleteShareGroupOffsetsResponseTopic topic(String name, Map<String, Failure> failures, Call call) {
+        DeleteShareGroupOffsetsResponseTopic response = new DeleteShareGroupOffsetsResponseTopic()
+                .setTopicName(name)
+                .setTopicId(call.find(topics, name)
+                        .map(topic -> Uuids.of(topic.id()))
+                        .orElse(Uuid.ZERO_UUID));
+        Failure failure = failures.get(name);
+        return failure == null
+                ? response
+                : response.setErrorCode(KafkaErrors.of(failure.code()).code()).setErrorMessage(failure.message());
+    }
+}

@@ -1,0 +1,32 @@
+package io.gokafka.transport.kafka.share;
+
+import io.gokafka.api.request.AcknowledgeType;
+import io.gokafka.api.request.Acknowledgement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads Kafka's acknowledgement batches. */
+final class Acknowledgements {
+    private static final List<AcknowledgeType> BY_NUMBER = List.of(AcknowledgeType.values());
+
+    private Acknowledgements() {}
+
+    /**
+     * One batch. A batch with a type that is not allowed comes out without types: the broker refuses the partition's acknowledgements then, and
+     * still counts the request in its session.
+     *
+     * @param mayRenew whether the request says that it renews locks
+     */
+    static Acknowledgement of(long firstOffset, long lastOffset, List<Byte> numbers, boolean mayRenew) {
+        List<AcknowledgeType> types = new ArrayList<>(numbers.size());
+        for (byte number : numbers) {
+            if (number < 0
+                    || number >= BY_NUMBER.size()
+                    || (BY_NUMBER.get(number) == AcknowledgeType.RENEW && !mayRenew)) {
+                return new Acknowledgement(firstOffset, lastOffset, List.of());
+            }
+            types.add(BY_NUMBER.get(number));
+        }
+        return new Acknowledgement(firstOffset, lastOffset, types);
+    }
+}

@@ -1,0 +1,177 @@
+package io.gokafka.transport.kafka.share;
+
+import io.gokafka.api.request.CloseShareSession;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.PartitionAcknowledgements;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.SharedPartition;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.KafkaErrors;
+import io.gokafka.transport.kafka.api.Uuids;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * Acknowledges and acquires records of a share group. The session that a connection has opened is closed with the connection, which releases the
+ * member's records at once.
+ */
+final class ShareFetchApi implements Api<ShareFetchRequestData> {
+    private static final List<ShareFetch.AcquireMode> MODES = List.of(ShareFetch.AcquireMode.values());
+
+    /** Kafka's client repeats a refused fetch at once, so a refusal that would come again is held back for up to this time. */
+    private static final int REFUSAL_DELAY_MILLIS = 500;
+
+    /** The same for a fetch whose partitions fail while this broker leads them, as while the group's state has no leader. */
+    private static final int FAILURE_DELAY_MILLIS = 50;
+
+    private final Requests requests;
+    private final TopicDirectory topics;
+    private final int maxBytes;
+
+    ShareFetchApi(Requests requests, TopicDirectory topics, int maxBytes) {
+        this.requests = requests;
+        this.topics = topics;
+        this.maxBytes = maxBytes;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.SHARE_FETCH;
+    }
+
+    @Override
+    public short oldest() {
+        return 1;
+    }
+
+    @Override
+    public short newest() {
+        return 2;
+    }
+
+    @Override
+    public boolean isLongPoll() {
+        return true;
+    }
+
+    @Override
+    public CompletableFuture<ShareFetchResponseData> answer(ShareFetchRequestData request, Call call) {
+        if (request.shareAcquireMode() < 0 || request.shareAcquireMode() >= MODES.size()) {
+            return refusal(
+                    Failure.of(
+                            ErrorCode.INVALID_REQUEST,
+                            "acquire mode is " + request.shareAcquireMode() + ": allowed are 0 and 1"),
+                    request);
+        }
+        ShareFetch fetch = read(request);
+        CloseShareSession close = new CloseShareSession(fetch.group(), fetch.member());
+        if (fetch.sessionEpoch() == ShareFetch.OPEN) {
+            RequestContext opener = call.context();
+            // Added before the answer: the connection may close while this first fetch waits.
+            call.cleanups().add(close, () -> {
+                var _ = requests.submit(close, opener);
+            });
+        }
+        CompletableFuture<ShareFetch.Result> fetching = requests.submit(fetch, call.context());
+        CompletableFuture<ShareFetchResponseData> answer = fetching.thenCompose(result -> response(fetch, result, call))
+                .exceptionallyCompose(fault -> {
+                    Failure failure = KafkaErrors.failure(fault);
+                    if (fetch.sessionEpoch() == ShareFetch.OPEN && isRefused(failure)) {
+                        call.cleanups().remove(close);
+                    }
+                    return refusal(failure, request);
+                });
+        var _ = answer.whenComplete((_, _) -> {
+            if (answer.isCancelled()) {
+                fetching.cancel(true);
+            }
+        });
+        return answer;
+    }
+
+    /** Whether no session has such names. A refused request must not keep its names, which may be long, in memory. */
+    private static boolean isRefused(Failure failure) {
+        return switch (failure.code()) {
+            case GROUP_DENIED, INVALID_GROUP, INVALID_REQUEST, UNSUPPORTED, SHARE_SESSION_LIMIT_REACHED -> true;
+            default -> false;
+        };
+    }
+
+    private ShareFetch read(ShareFetchRequestData request) {
+        List<PartitionAcknowledgements> partitions = new ArrayList<>();
+        request.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> partitions.add(new PartitionAcknowledgements(
+                                new SharedPartition(Uuids.of(topic.topicId()), partition.partitionIndex()),
+                                partition.acknowledgementBatches().stream()
+                                        .map(batch -> Acknowledgements.of(
+                                                batch.firstOffset(),
+                                                batch.lastOffset(),
+                                                batch.acknowledgeTypes(),
+                                                request.isRenewAck()))
+                                        .toList()))));
+        List<SharedPartition> forgotten = new ArrayList<>();
+        request.forgottenTopicsData()
+                .forEach(topic -> topic.partitions()
+                        .forEach(
+                                partition -> forgotten.add(new SharedPartition(Uuids.of(topic.topicId()), partition))));
+        return new ShareFetch(
+                Objects.requireNonNullElse(request.groupId(), ""),
+                Objects.requireNonNullElse(request.memberId(), ""),
+                request.shareSessionEpoch(),
+                partitions,
+                forgotten,
+                Duration.ofMillis(Math.max(0, request.maxWaitMs())),
+                Math.clamp(request.maxBytes(), 0, maxBytes),
+                request.isRenewAck() ? 0 : Math.max(0, request.maxRecords()),
+                MODES.get(request.shareAcquireMode()));
+    }
+
+    private CompletableFuture<ShareFetchResponseData> response(ShareFetch fetch, ShareFetch.Result result, Call call) {
+        List<SharedPartition> elsewhere = result.partitions().stream()
+                .filter(each ->
+                        ShareLeaders.isElsewhere(each.failure()) || ShareLeaders.isElsewhere(each.acknowledgeFailure()))
+                .map(ShareFetch.PartitionResult::partition)
+                .toList();
+        int delay = isInVain(fetch, result) ? (int) Math.min(fetch.maxWait().toMillis(), FAILURE_DELAY_MILLIS) : 0;
+        return ShareLeaders.of(elsewhere, requests, topics, call)
+                .thenCompose(leaders -> delayed(ShareFetchAnswer.of(result, leaders), delay));
+    }
+
+    private static CompletableFuture<ShareFetchResponseData> refusal(Failure failure, ShareFetchRequestData request) {
+        ShareFetchResponseData response = new ShareFetchResponseData()
+                .setErrorCode(ShareErrors.ofRequest(failure.code()).code())
+                .setErrorMessage(failure.message());
+        boolean isMendedByNewSession = failure.code() == ErrorCode.SHARE_SESSION_NOT_FOUND
+                || failure.code() == ErrorCode.INVALID_SHARE_SESSION_EPOCH;
+        return delayed(response, isMendedByNewSession ? 0 : Math.min(request.maxWaitMs(), REFUSAL_DELAY_MILLIS));
+    }
+
+    /** Whether an answer has failures, and nothing that the client waits for: no records, no other leader, no outcome of acknowledgements. */
+    private static boolean isInVain(ShareFetch fetch, ShareFetch.Result result) {
+        return result.partitions().stream().anyMatch(each -> each.failure().isPresent())
+                && result.partitions().stream()
+                        .allMatch(each -> each.acquired().isEmpty() && !ShareLeaders.isElsewhere(each.failure()))
+                && fetch.partitions().stream()
+                        .allMatch(each -> each.acknowledgements().isEmpty());
+    }
+
+    private static CompletableFuture<ShareFetchResponseData> delayed(ShareFetchResponseData response, int millis) {
+        return millis <= 0
+                ? CompletableFuture.completedFuture(response)
+                : new CompletableFuture<ShareFetchResponseData>()
+                        .completeOnTimeout(response, millis, TimeUnit.MILLISECONDS);
+    }
+}
