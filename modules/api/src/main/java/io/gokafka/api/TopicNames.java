@@ -14,9 +14,12 @@ public final class TopicNames {
     /** The topic in which the coordinators of transactions keep their state. */
     public static final String TRANSACTION_STATE = "__transaction_state";
 
+    /** The topic that keeps how far share groups are. */
+    public static final String SHARE_GROUP_STATE = "__share_group_state";
+
     /** These, and what Apache Kafka has beside them: clients take these for internal by their names. */
     private static final Set<String> INTERNAL =
-            Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, "__share_group_state", "__cluster", "__cluster_metadata");
+            Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, SHARE_GROUP_STATE, "__cluster", "__cluster_metadata");
 
     /** Earlier versions let clients create topics of these names. */
     private static final Set<String> RESERVED_LATER = Set.of("__schemas");

@@ -8,6 +8,7 @@ import io.gokafka.client.cluster.Caller;
 import io.gokafka.client.cluster.Cluster;
 import io.gokafka.client.cluster.Connections;
 import io.gokafka.client.consumer.DefaultConsumer;
+import io.gokafka.client.consumer.DefaultQueueConsumer;
 import io.gokafka.client.producer.BatchingProducer;
 import io.gokafka.client.transaction.DefaultTransactionalProducer;
 import java.util.List;
@@ -110,6 +111,11 @@ public final class GokafkaClient implements AutoCloseable {
         return opened(new DefaultConsumer(consumerConfig, config, cluster, caller, opened::remove));
     }
 
+    /** A new worker of a queue, which joins its share group at once; close it when it has done its work. */
+    public QueueConsumer queueConsumer(QueueConfig queueConfig) {
+        return opened(new DefaultQueueConsumer(queueConfig, config, cluster, caller, opened::remove));
+    }
+
     /** Administration of topics. */
     public Topics topics() {
         return new Topics(caller);
@@ -123,6 +129,11 @@ public final class GokafkaClient implements AutoCloseable {
     /** Administration of consumer groups. */
     public Groups groups() {
         return new Groups(caller);
+    }
+
+    /** Administration of share groups: their figures, offsets and dead letters. */
+    public Queues queues() {
+        return new Queues(this, caller);
     }
 
     /** Administration of transactions. */

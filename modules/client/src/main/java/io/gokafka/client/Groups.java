@@ -1,10 +1,13 @@
 package io.gokafka.client;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.DeleteOffsets;
+import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FetchOffsets;
@@ -19,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Administration of consumer groups. Every method blocks, at most for the operation timeout; it fails with
+ * Administration of consumer groups and share groups. Every method blocks, at most for the operation timeout; it fails with
  * {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
  *
  * <p><b>Threading.</b> Safe for use by several threads.
@@ -56,6 +59,21 @@ public final class Groups {
      */
     public DescribeGroup.Result describe(String group) {
         return caller.ask(new DescribeGroup(group));
+    }
+
+    /** All settings of a group, which need not exist. */
+    public List<DescribeConfig.Entry> settings(String group) {
+        return caller.ask(new DescribeConfig(new DescribeConfig.Resource.Group(group)))
+                .entries();
+    }
+
+    /**
+     * Changes settings of a group, which need not exist yet. All changes are made, or none.
+     *
+     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_CONFIG} when a name or a value is not allowed
+     */
+    public void alterSettings(String group, List<AlterTopicConfig.Change> changes) {
+        caller.ask(new AlterGroupConfig(group, changes, false, false));
     }
 
     /** The committed offsets of a group; none when there is no such group. */

@@ -1,0 +1,80 @@
+package io.gokafka.client;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Refuses to send dead letters back to a topic where they would do harm. It sees only the groups that the client may describe. For one thread. */
+final class RedriveCheck {
+    private static final int NAMED_GROUPS = 5;
+
+    private final GokafkaClient client;
+    private final Redrive redrive;
+    private final Set<String> allowed = new HashSet<>();
+
+    RedriveCheck(GokafkaClient client, Redrive redrive) {
+        this.client = client;
+        this.redrive = redrive;
+    }
+
+    /** Throws {@link RequestException} unless the topic exists, and may get the records. */
+    void allow(String topic) {
+        if (allowed.contains(topic)) {
+            return;
+        }
+        // Also fails for a topic that does not exist, which the producer would create.
+        String cleanup = client.topics().describe(topic).configs().getOrDefault("cleanup.policy", "");
+        if (!redrive.isForced() && redrive.target().isEmpty()) {
+            if (cleanup.contains("compact")) {
+                throw refusal("topic '" + topic + "' is compacted, so the records would replace newer values");
+            }
+            List<String> others = otherReaders(topic);
+            if (!others.isEmpty()) {
+                throw refusal("other groups read topic '" + topic + "', and would get the records a second time: "
+                        + String.join(", ", others));
+            }
+        }
+        allowed.add(topic);
+    }
+
+    private List<String> otherReaders(String topic) {
+        return client.groups().list().stream()
+                .filter(group -> !group.name().equals(redrive.group()))
+                .filter(group -> topicsOf(group).anyMatch(topic::equals))
+                .map(ListGroups.Group::name)
+                .limit(NAMED_GROUPS)
+                .toList();
+    }
+
+    private Stream<String> topicsOf(ListGroups.Group group) {
+        try {
+            Stream<String> withOffsets = group.type() == GroupType.SHARE
+                    ? client.queues().figures(group.name()).stream().map(QueueFigures::topic)
+                    : client.groups().offsets(group.name()).keySet().stream().map(TopicPartition::topic);
+            List<DescribeGroup.Member> members = group.members() == 0
+                    ? List.of()
+                    : client.groups().describe(group.name()).members();
+            return Stream.concat(withOffsets, members.stream().flatMap(member -> member.topics().stream()));
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.UNKNOWN_GROUP || e.code() == ErrorCode.GROUP_DENIED) {
+                return Stream.empty();
+            }
+            throw e;
+        }
+    }
+
+    private RequestException refusal(String why) {
+        return new RequestException(
+                ErrorCode.INVALID_REQUEST,
+                why + "; send the dead letters to a topic that only group '" + redrive.group()
+                        + "' reads (--to), or force the redrive (--force)");
+    }
+}

@@ -1,0 +1,174 @@
+package io.gokafka.client;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.client.cluster.Caller;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.function.BiConsumer;
+
+/** One {@link Redrive}. It ends where the dead-letter topic ended at its start, so a record that dies again is not sent in circles. For one use. */
+final class RedriveRun {
+    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    private static final int LETTERS_IN_A_TRANSACTION = 500;
+    private static final int BYTES_IN_A_TRANSACTION = 16 << 20;
+    private static final int NAMED_MISSING = 10;
+
+    /** A new leader repeats only its predecessor's last letters, so duplicates stand close together. */
+    private static final int REMEMBERED_LETTERS = 100_000;
+
+    private final GokafkaClient client;
+    private final Redrive redrive;
+    private final OriginalRecords originals;
+    private final RedriveCheck check;
+    private final SequencedSet<DeadLetter> seen = new LinkedHashSet<>();
+    private final List<String> firstMissing = new ArrayList<>();
+    private long sent;
+    private long duplicates;
+    private long missing;
+
+    RedriveRun(GokafkaClient client, Caller caller, Redrive redrive) {
+        this.client = client;
+        this.redrive = redrive;
+        this.originals = new OriginalRecords(caller);
+        this.check = new RedriveCheck(client, redrive);
+    }
+
+    Redrive.Result run() {
+        Metadata.Topic source = client.topics().describe(redrive.source().orElseGet(this::deadLetterTopic));
+        if (redrive.target().filter(source.name()::equals).isPresent()) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST, "the target is the dead-letter topic itself: choose another topic");
+        }
+        if (redrive.isDryRun()) {
+            readAll(source, (_, _) -> {});
+        } else {
+            // The producer comes first: it ends an earlier redrive, so the progress that is read afterwards is final.
+            try (TransactionalProducer producer =
+                    client.transactionalProducer(TransactionConfig.of(redrive.progressGroup()))) {
+                readAll(source, (records, progress) -> commit(producer, records, progress));
+            }
+        }
+        return new Redrive.Result(source.name(), sent, duplicates, missing, firstMissing);
+    }
+
+    private String deadLetterTopic() {
+        return client.groups().settings(redrive.group()).stream()
+                .filter(setting -> setting.name().equals(DEAD_LETTER_TOPIC))
+                .flatMap(setting -> setting.value().stream())
+                .filter(topic -> !topic.isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.INVALID_REQUEST,
+                        "group '" + redrive.group() + "' has no setting " + DEAD_LETTER_TOPIC
+                                + "; check the group's name, or name the dead-letter topic (--from)"));
+    }
+
+    private void commit(
+            TransactionalProducer producer, List<ProducerRecord> records, Map<TopicPartition, Long> progress) {
+        try (Transaction transaction = producer.begin()) {
+            for (ProducerRecord record : records) {
+                var _ = transaction.send(record); // the commit fails if a record does
+            }
+            transaction.commitOffsets(redrive.progressGroup(), progress);
+            transaction.commit();
+        }
+    }
+
+    private void readAll(Metadata.Topic source, BiConsumer<List<ProducerRecord>, Map<TopicPartition, Long>> sink) {
+        Map<TopicPartition, CommittedOffset> progress = client.groups().offsets(redrive.progressGroup());
+        List<TopicPartition> partitions = source.partitions().stream()
+                .map(partition -> new TopicPartition(source.name(), partition.partition()))
+                .toList();
+        List<Long> ends = partitions.stream()
+                .map(partition -> client.topics().offset(partition, new ListOffsets.Query.Latest()))
+                .toList();
+        for (int i = 0; i < partitions.size(); i++) {
+            TopicPartition partition = partitions.get(i);
+            long from = Math.max(
+                    progress.getOrDefault(partition, CommittedOffset.of(0)).offset(),
+                    client.topics().offset(partition, new ListOffsets.Query.Earliest()));
+            read(partition, from, ends.get(i), (records, next) -> sink.accept(records, Map.of(partition, next)));
+        }
+    }
+
+    private void read(TopicPartition partition, long from, long end, BiConsumer<List<ProducerRecord>, Long> sink) {
+        ConsumerConfig config =
+                ConsumerConfig.defaults().withAutoCommit(false).withMaxPollRecords(LETTERS_IN_A_TRANSACTION);
+        try (Consumer consumer = client.consumer(config)) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, from);
+            while (consumer.position(partition) < end) {
+                List<ConsumerRecord> letters = consumer.poll(Duration.ofSeconds(1)).stream()
+                        .filter(letter -> letter.offset() < end)
+                        .toList();
+                convert(letters, sink);
+            }
+        }
+    }
+
+    /** Passes on records, each time with the offset behind their letters. */
+    private void convert(List<ConsumerRecord> letters, BiConsumer<List<ProducerRecord>, Long> sink) {
+        List<ProducerRecord> records = new ArrayList<>();
+        long bytes = 0;
+        for (ConsumerRecord letter : letters) {
+            Optional<ProducerRecord> record = convert(letter.record());
+            record.ifPresent(records::add);
+            bytes += record.map(RedriveRun::valueBytes).orElse(0);
+            if (bytes >= BYTES_IN_A_TRANSACTION
+                    || letter.offset() == letters.getLast().offset()) {
+                sink.accept(records, letter.offset() + 1);
+                sent += records.size();
+                records = new ArrayList<>();
+                bytes = 0;
+            }
+        }
+    }
+
+    private static int valueBytes(ProducerRecord record) {
+        byte[] value = record.value();
+        return value == null ? 0 : value.length;
+    }
+
+    private Optional<ProducerRecord> convert(Record record) {
+        Optional<DeadLetter> own =
+                DeadLetter.of(record).filter(letter -> letter.group().equals(redrive.group()));
+        if (own.isEmpty() || isDuplicate(own.get())) {
+            return Optional.empty();
+        }
+        DeadLetter letter = own.get();
+        Optional<Record> content = record.value() != null || record.key() != null
+                ? Optional.of(record)
+                : originals.read(letter.partition(), letter.offset());
+        if (content.isEmpty()) {
+            if (++missing <= NAMED_MISSING) {
+                firstMissing.add(letter.origin());
+            }
+            return Optional.empty();
+        }
+        ProducerRecord again = letter.resend(content.get(), redrive.target());
+        check.allow(again.topic());
+        return Optional.of(again);
+    }
+
+    private boolean isDuplicate(DeadLetter letter) {
+        if (!seen.add(letter)) {
+            duplicates++;
+            return true;
+        }
+        if (seen.size() > REMEMBERED_LETTERS) {
+            seen.removeFirst();
+        }
+        return false;
+    }
+}

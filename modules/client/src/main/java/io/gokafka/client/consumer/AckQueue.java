@@ -1,0 +1,110 @@
+package io.gokafka.client.consumer;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Acknowledgement;
+import io.gokafka.api.request.PartitionAcknowledgements;
+import io.gokafka.api.request.SharedPartition;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The acknowledgements that wait to be sent to one broker, and how they form batches.
+ *
+ * <p>A broker takes all acknowledgements of a partition or none. So one record whose lock has ended would cost all others their acknowledgements. A
+ * refused batch is therefore sent again in smaller batches, until the refusal concerns one record.
+ *
+ * <p>Threading: for one thread.
+ */
+final class AckQueue {
+    private static final int LARGEST_BATCH = 4096;
+
+    /** Acknowledgements of one partition, in the order in which they were made. No offset occurs twice. */
+    record Batch(TopicPartition partition, List<PendingAck> acks) {
+        /** As the protocol has them: ascending, and neighbours of one type joined. */
+        PartitionAcknowledgements toRequest() {
+            List<Acknowledgement> ranges = new ArrayList<>();
+            for (PendingAck ack : acks.stream()
+                    .sorted(Comparator.comparingLong(PendingAck::offset))
+                    .toList()) {
+                boolean continues = !ranges.isEmpty()
+                        && ranges.getLast().lastOffset() == ack.offset() - 1
+                        && ranges.getLast().types().getFirst() == ack.type();
+                long first = continues ? ranges.removeLast().firstOffset() : ack.offset();
+                ranges.add(new Acknowledgement(first, ack.offset(), ack.type()));
+            }
+            return new PartitionAcknowledgements(new SharedPartition(partition.topic(), partition.partition()), ranges);
+        }
+    }
+
+    private static final class Line {
+        private final Deque<PendingAck> acks = new ArrayDeque<>();
+        private int batchSize = LARGEST_BATCH;
+    }
+
+    private final Map<TopicPartition, Line> lines = new LinkedHashMap<>();
+
+    void add(PendingAck ack) {
+        line(ack.partition()).acks.addLast(ack);
+    }
+
+    boolean isEmpty() {
+        return lines.isEmpty();
+    }
+
+    /** Takes one batch of each partition. Renewals go apart from the rest, because a group may forbid them. */
+    List<Batch> take() {
+        List<Batch> batches = new ArrayList<>();
+        lines.forEach((partition, line) -> {
+            List<PendingAck> acks = new ArrayList<>();
+            Set<Long> offsets = new HashSet<>();
+            boolean renews = line.acks.getFirst().isRenewal();
+            while (acks.size() < line.batchSize
+                    && !line.acks.isEmpty()
+                    && line.acks.getFirst().isRenewal() == renews
+                    && offsets.add(line.acks.getFirst().offset())) {
+                acks.add(line.acks.removeFirst());
+            }
+            batches.add(new Batch(partition, acks));
+        });
+        lines.values().removeIf(line -> line.acks.isEmpty());
+        return batches;
+    }
+
+    /** A batch had no effect, and is sent again. */
+    void putBack(Batch batch) {
+        batch.acks().reversed().forEach(line(batch.partition()).acks::addFirst);
+    }
+
+    /** A batch was refused because of some of its records. Its first half is sent next. */
+    void split(Batch batch) {
+        putBack(batch);
+        line(batch.partition()).batchSize = Math.ceilDiv(batch.acks().size(), 2);
+    }
+
+    /** A batch was confirmed, so the next one may be larger. */
+    void confirmed(Batch batch) {
+        Line line = lines.get(batch.partition());
+        if (line != null) {
+            line.batchSize = Math.min(LARGEST_BATCH, 2 * line.batchSize);
+        }
+    }
+
+    /** Takes all acknowledgements. */
+    List<PendingAck> clear() {
+        List<PendingAck> all =
+                lines.values().stream().flatMap(line -> line.acks.stream()).toList();
+        lines.clear();
+        return all;
+    }
+
+    private Line line(TopicPartition partition) {
+        return lines.computeIfAbsent(partition, _ -> new Line());
+    }
+}

@@ -1,0 +1,75 @@
+package io.gokafka.client.consumer;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatches;
+import io.gokafka.api.request.AcknowledgeType;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.client.ConsumerRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * One partition's part of a share fetch, decoded.
+ *
+ * @param records the acquired records
+ * @param others acknowledgements of the acquired offsets that have no readable record
+ * @param failure why nothing was fetched, or why a batch cannot be read
+ */
+record AcquiredRecords(
+        TopicPartition partition, List<HeldRecord> records, List<PendingAck> others, Optional<Failure> failure) {
+
+    /** The offsets of an unreadable batch are released. So they become dead letters in the end, and are not skipped as gaps. */
+    static AcquiredRecords decode(ShareFetch.PartitionResult result, Duration lock, Consumer<PendingAck> toBroker) {
+        TopicPartition partition = new TopicPartition(
+                result.partition().topic(), result.partition().partition());
+        NavigableMap<Long, Integer> counts = deliveryCounts(result.acquired());
+        List<HeldRecord> records = new ArrayList<>();
+        Optional<Failure> failure = result.failure();
+        AcknowledgeType ofTheRest = AcknowledgeType.GAP;
+        try {
+            for (RecordBatch batch : RecordBatches.in(result.records().toBuffer())) {
+                for (Record record : recordsOf(batch, counts)) {
+                    Integer count = counts.remove(record.offset());
+                    if (count != null) {
+                        ConsumerRecord read = new ConsumerRecord(partition.topic(), partition.partition(), record);
+                        records.add(new HeldRecord(read, count, lock, toBroker));
+                    }
+                }
+            }
+        } catch (InvalidBatchException e) {
+            failure = Optional.of(Failure.of(ErrorCode.CORRUPT_BATCH, partition + ": " + e.getMessage()));
+            ofTheRest = AcknowledgeType.RELEASE;
+        }
+        List<PendingAck> others = new ArrayList<>();
+        for (long offset : counts.keySet()) {
+            others.add(new PendingAck(partition, offset, ofTheRest));
+        }
+        return new AcquiredRecords(partition, records, others, failure);
+    }
+
+    private static NavigableMap<Long, Integer> deliveryCounts(List<ShareFetch.Acquired> ranges) {
+        NavigableMap<Long, Integer> counts = new TreeMap<>();
+        for (ShareFetch.Acquired range : ranges) {
+            for (long offset = range.firstOffset(); offset <= range.lastOffset(); offset++) {
+                counts.put(offset, range.deliveryCount());
+            }
+        }
+        return counts;
+    }
+
+    private static List<Record> recordsOf(RecordBatch batch, NavigableMap<Long, Integer> acquired) {
+        batch.verify();
+        Long next = acquired.ceilingKey(batch.baseOffset());
+        return batch.isControl() || next == null || next >= batch.nextOffset() ? List.of() : batch.records();
+    }
+}

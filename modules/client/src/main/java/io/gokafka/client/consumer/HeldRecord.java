@@ -1,0 +1,106 @@
+package io.gokafka.client.consumer;
+
+import io.gokafka.api.request.AcknowledgeType;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.client.ConsumerRecord;
+import io.gokafka.client.Delivery;
+import io.gokafka.client.Receipt;
+import io.gokafka.client.cluster.Deadline;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** A record that this member has acquired. Threading: safe for use by several threads. */
+final class HeldRecord implements Delivery {
+    private final ConsumerRecord record;
+    private final int count;
+    private final Duration lock;
+    private final Consumer<PendingAck> toBroker;
+    private final AtomicBoolean isAcknowledged = new AtomicBoolean();
+    private volatile Deadline lockEnd;
+
+    /** @param toBroker queues an acknowledgement for the broker that has delivered the record */
+    HeldRecord(ConsumerRecord record, int count, Duration lock, Consumer<PendingAck> toBroker) {
+        this.record = record;
+        this.count = count;
+        this.lock = lock;
+        this.toBroker = toBroker;
+        this.lockEnd = Deadline.in(lock);
+    }
+
+    @Override
+    public ConsumerRecord record() {
+        return record;
+    }
+
+    @Override
+    public int count() {
+        return count;
+    }
+
+    @Override
+    public Duration lockLeft() {
+        return Duration.ofNanos(Math.max(0, lockEnd.remainingNanos()));
+    }
+
+    /** Whether more than a tenth of the lock's time has passed. */
+    boolean hasWaitedLong() {
+        return lockLeft().compareTo(lock.minus(lock.dividedBy(10))) < 0;
+    }
+
+    @Override
+    public boolean isAcknowledged() {
+        return isAcknowledged.get();
+    }
+
+    @Override
+    public CompletableFuture<Receipt> accept() {
+        return end(AcknowledgeType.ACCEPT);
+    }
+
+    @Override
+    public CompletableFuture<Receipt> release() {
+        return end(AcknowledgeType.RELEASE);
+    }
+
+    @Override
+    public CompletableFuture<Receipt> reject() {
+        return end(AcknowledgeType.REJECT);
+    }
+
+    @Override
+    public CompletableFuture<Receipt> renew() {
+        if (isAcknowledged()) {
+            return CompletableFuture.completedFuture(
+                    PendingAck.refused(Failure.of(ErrorCode.INVALID_RECORD_STATE, this + " is acknowledged already")));
+        }
+        Deadline renewedEnd = Deadline.in(lock);
+        return send(AcknowledgeType.RENEW).thenApply(receipt -> {
+            if (receipt.isConfirmed()) {
+                lockEnd = renewedEnd;
+            }
+            return receipt;
+        });
+    }
+
+    private CompletableFuture<Receipt> end(AcknowledgeType type) {
+        if (!isAcknowledged.compareAndSet(false, true)) {
+            throw new IllegalStateException(
+                    this + " is acknowledged already: call only one of accept, release and reject");
+        }
+        return send(type);
+    }
+
+    private CompletableFuture<Receipt> send(AcknowledgeType type) {
+        PendingAck ack = new PendingAck(record.topicPartition(), record.offset(), type);
+        toBroker.accept(ack);
+        return ack.receipt();
+    }
+
+    @Override
+    public String toString() {
+        return "delivery " + count + " of " + record.topicPartition() + " at offset " + record.offset();
+    }
+}

@@ -1,0 +1,56 @@
+package io.gokafka.client.consumer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Tasks for one thread. A task is either refused or taken, also while the mailbox closes. Threading: any thread posts, and one thread takes. */
+final class Mailbox {
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition posted = lock.newCondition();
+    private List<Runnable> tasks = new ArrayList<>();
+    private boolean isClosed;
+
+    /** Returns false when the mailbox is closed. */
+    boolean post(Runnable task) {
+        lock.lock();
+        try {
+            if (!isClosed) {
+                tasks.add(task);
+                posted.signal();
+            }
+            return !isClosed;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Takes all tasks. Waits up to a time when there are none. */
+    List<Runnable> take(long nanos) throws InterruptedException {
+        lock.lock();
+        try {
+            long left = nanos;
+            while (tasks.isEmpty() && left > 0) {
+                left = posted.awaitNanos(Math.min(left, TimeUnit.DAYS.toNanos(1)));
+            }
+            List<Runnable> taken = tasks;
+            tasks = new ArrayList<>();
+            return taken;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Refuses further tasks, and returns those that are left. */
+    List<Runnable> close() {
+        lock.lock();
+        try {
+            isClosed = true;
+            return List.copyOf(tasks);
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.gokafka.client.consumer;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AcknowledgeType;
+import io.gokafka.api.request.Failure;
+import io.gokafka.client.Receipt;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * An acknowledgement of one offset that has no answer yet.
+ *
+ * @param receipt completed exactly once
+ */
+record PendingAck(TopicPartition partition, long offset, AcknowledgeType type, CompletableFuture<Receipt> receipt) {
+    static final Receipt CONFIRMED = new Receipt(Receipt.Status.CONFIRMED, Optional.empty());
+
+    PendingAck(TopicPartition partition, long offset, AcknowledgeType type) {
+        this(partition, offset, type, new CompletableFuture<>());
+    }
+
+    static Receipt refused(Failure why) {
+        return new Receipt(Receipt.Status.REFUSED, Optional.of(why));
+    }
+
+    static Receipt unknown(Failure why) {
+        return new Receipt(Receipt.Status.UNKNOWN, Optional.of(why));
+    }
+
+    boolean isRenewal() {
+        return type == AcknowledgeType.RENEW;
+    }
+
+    /** Completes the receipts on another thread, because the application's callbacks may block. */
+    static void answer(List<PendingAck> acks, Receipt receipt) {
+        if (!acks.isEmpty()) {
+            Thread.ofVirtual()
+                    .name("gokafka-receipts")
+                    .start(() -> acks.forEach(ack -> ack.receipt().complete(receipt)));
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.gokafka.client.consumer;
+
+import io.gokafka.api.request.RequestException;
+import io.gokafka.client.Delivery;
+import io.gokafka.client.OperationTimeoutException;
+import io.gokafka.client.cluster.Deadline;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Matches acquired records with the threads that wait for records, and tells those threads of failures. For one thread. */
+final class Receivers {
+    /** A call of {@code receive}. The caller completes the result with no records when its time is up. */
+    record Call(int maxRecords, CompletableFuture<List<Delivery>> result) {}
+
+    private final Duration patience;
+    private final Deque<Call> calls = new ArrayDeque<>();
+    private final Deque<HeldRecord> records = new ArrayDeque<>();
+    private @Nullable RuntimeException toReport;
+    private @Nullable Deadline outageReportedAt;
+
+    /** @param patience how long nothing may work before a receiver hears of it */
+    Receivers(Duration patience) {
+        this.patience = patience;
+    }
+
+    void add(Call call) {
+        calls.addLast(call);
+    }
+
+    void add(List<HeldRecord> acquired) {
+        records.addAll(acquired);
+    }
+
+    /** How many records the waiting threads want. */
+    int demand() {
+        return Math.clamp(calls.stream().mapToLong(Call::maxRecords).sum(), 0, Integer.MAX_VALUE);
+    }
+
+    /** Hands out records, or else a failure. Returns whether a thread got records. */
+    boolean serve() {
+        calls.removeIf(call -> call.result().isDone());
+        if (calls.isEmpty()) {
+            return false;
+        }
+        records.removeIf(record -> record.lockLeft().isZero()); // another member may have it by now
+        boolean hasServed = false;
+        while (!calls.isEmpty() && !records.isEmpty()) {
+            hasServed |= hand(calls.removeFirst());
+        }
+        while (toReport != null && !calls.isEmpty()) {
+            toReport = calls.removeFirst().result().completeExceptionally(toReport) ? null : toReport;
+        }
+        return hasServed;
+    }
+
+    private boolean hand(Call call) {
+        List<HeldRecord> some = records.stream().limit(call.maxRecords()).toList();
+        if (!call.result().complete(List.copyOf(some))) {
+            return false;
+        }
+        for (HeldRecord record : some) {
+            records.removeFirst();
+            if (record.hasWaitedLong()) {
+                var _ = record.renew(); // the worker counts on a whole lock
+            }
+        }
+        return true;
+    }
+
+    /** Ends all calls without records. */
+    void dismiss() {
+        calls.forEach(call -> call.result().complete(List.of()));
+        calls.clear();
+    }
+
+    void succeeded() {
+        outageReportedAt = null;
+        toReport = toReport instanceof OperationTimeoutException ? null : toReport;
+    }
+
+    /** Something has failed that may work later. */
+    void failedForNow(RequestException failure) {
+        if (outageReportedAt == null) {
+            outageReportedAt = Deadline.in(patience);
+        } else if (outageReportedAt.passed()) {
+            outageReportedAt = null;
+            toReport = new OperationTimeoutException(
+                    "no records could be received for " + patience.toMillis() + " ms: " + failure.code() + ": "
+                            + failure.getMessage(),
+                    failure);
+        }
+    }
+
+    /** Something has failed that retrying does not mend. */
+    void failed(RequestException failure) {
+        toReport = failure;
+    }
+}
