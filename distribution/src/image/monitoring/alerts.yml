@@ -136,6 +136,23 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Records of {{ $labels.topic }} were deleted before group {{ $labels.consumergroup }} committed them. Add consumers, lengthen retention, or delete the group."
+      - alert: GokafkaQueueFallsBehind
+        expr: max by (job, group, topic) (gokafka_queue_oldest_age_seconds) > 1800
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A record of {{ $labels.topic }} has waited for group {{ $labels.group }} for over half an hour. Start or add workers."
+      - alert: GokafkaDeadLetters
+        expr: delta((max by (job, group, topic) (gokafka_queue_dead_total))[15m:1m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} has given up records of {{ $labels.topic }}. Mend the cause, then run 'gokafka groups redrive'."
+      - alert: GokafkaDeadLettersStuck
+        expr: max by (job, group, topic) (gokafka_queue_dead_pending) > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "Dead letters of group {{ $labels.group }} cannot be written, and the queue will stop behind them. Check the dead-letter topic."
       - alert: GokafkaMembersKeepTimingOut
         expr: sum by (job) (increase(gokafka_group_member_timeouts_total[5m])) > 0
         for: 15m

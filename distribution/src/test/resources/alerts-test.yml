@@ -64,6 +64,23 @@ tests:
           - {labels: '{alertname="GokafkaLinkStopped",link="a"}', value: 1}
           - {labels: '{alertname="GokafkaLinkFailing",link="b"}', value: 1}
           - {labels: '{alertname="GokafkaLinkFallsBehind",link="c"}', value: 1}
+  - name: queues in trouble
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_queue_oldest_age_seconds{job="k",group="slow",topic="t"}', values: 0+60x45}
+      - {series: 'gokafka_queue_oldest_age_seconds{job="k",group="fine",topic="t"}', values: 20x45}
+      - {series: 'gokafka_queue_dead_total{job="k",instance="a",group="dying",topic="t"}', values: 0x38 1x6}
+      - {series: 'gokafka_queue_dead_total{job="k",instance="a",group="fine",topic="t"}', values: 7x38 stale}
+      - {series: 'gokafka_queue_dead_total{job="k",instance="b",group="fine",topic="t"}', values: _x38 7x6}
+      - {series: 'gokafka_queue_dead_pending{job="k",group="stuck",topic="t"}', values: 1x45}
+      - {series: 'gokafka_queue_dead_pending{job="k",group="fine",topic="t"}', values: 0x42 1x2}
+    promql_expr_test:
+      - expr: count by (alertname, group) (ALERTS{alertstate="firing",group!=""})
+        eval_time: 44m
+        exp_samples:
+          - {labels: '{alertname="GokafkaQueueFallsBehind",group="slow"}', value: 1}
+          - {labels: '{alertname="GokafkaDeadLetters",group="dying"}', value: 1}
+          - {labels: '{alertname="GokafkaDeadLettersStuck",group="stuck"}', value: 1}
   - name: a broker in trouble
     interval: 1m
     input_series:

@@ -91,7 +91,7 @@ class MetricsIT {
                 Path.of("src/test/resources/alerts-test.yml").toAbsolutePath().toString());
     }
 
-    /** Those of the panels, and those of the rules without their thresholds. This cluster has no certificate and no link. */
+    /** Those of the panels, and those of the rules without their thresholds. This cluster has no certificate, no link and no queue. */
     private static List<String> queries() throws Exception {
         List<String> all = new ArrayList<>();
         for (Map<String, Object> panel : JSONObjectUtils.getJSONObjectArray(
@@ -108,6 +108,7 @@ class MetricsIT {
                 .results()
                 .map(rule -> rule.group(1))
                 .filter(query -> !query.contains("certificate") && !query.contains("gokafka_link_"))
+                .filter(query -> !query.contains("gokafka_queue_"))
                 .forEach(all::add);
         assertTrue(all.size() > 30);
         return all;

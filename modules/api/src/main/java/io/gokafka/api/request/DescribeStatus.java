@@ -28,6 +28,7 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
      * @param attention what an operator should do something about, worst first, each in a sentence or two
      * @param balance the state of balance and repair; empty without a leader of the metadata, and until all brokers are upgraded
      * @param links the links to other clusters; empty without a leader of the metadata
+     * @param queues the share groups that have used a partition, by name
      */
     public record Result(
             String clusterId,
@@ -37,13 +38,15 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             List<Move> moves,
             List<String> attention,
             Optional<DescribeBalance.Result> balance,
-            List<LinkSummary> links)
+            List<LinkSummary> links,
+            List<QueueSummary> queues)
             implements Response {
         public Result {
             brokers = List.copyOf(brokers);
             moves = List.copyOf(moves);
             attention = List.copyOf(attention);
             links = List.copyOf(links);
+            queues = List.copyOf(queues);
         }
 
         /** The bytes that all moves still have to copy. */
@@ -58,6 +61,19 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             return moves.stream()
                     .flatMapToLong(move -> move.secondsLeft().stream())
                     .max();
+        }
+
+        /** A status that says nothing of queues. */
+        public Result(
+                String clusterId,
+                List<Broker> brokers,
+                Counts counts,
+                DescribeUsage.Traffic rates,
+                List<Move> moves,
+                List<String> attention,
+                Optional<DescribeBalance.Result> balance,
+                List<LinkSummary> links) {
+            this(clusterId, brokers, counts, rates, moves, attention, balance, links, List.of());
         }
 
         /** A status that says nothing of links. */

@@ -13,7 +13,8 @@ package io.gokafka.api.request;
  * @param retried how often a record was put back for another delivery, since the group's first use of the partition
  * @param dead how many records were rejected or have used up their deliveries, since the group's first use of the partition
  * @param deadPending the dead records that wait to be written to the dead-letter topic
- * @param oldestTimestamp of the first record that is not finished, in milliseconds since 1970; -1 also when all are finished
+ * @param oldestTimestamp of the first record that is not finished, plus the topic's delay, in milliseconds since 1970;
+ *     -1 also when all are finished
  */
 public record QueueFigures(
         String group,

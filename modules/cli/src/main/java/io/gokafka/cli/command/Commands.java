@@ -30,8 +30,11 @@ public final class Commands {
             new CommandSpec("topics producers", "NAME", "list the idempotent producers that a partition remembers"),
             new CommandSpec("topics delete-records", "NAME", "permanently delete the oldest records of a partition"),
             new CommandSpec("topics delete", "NAME", "permanently delete a topic and its data"),
-            new CommandSpec("groups list", "", "list the consumer groups"),
+            new CommandSpec("groups list", "", "list the consumer groups and share groups"),
             new CommandSpec("groups describe", "NAME", "show a group's members, committed offsets and lag"),
+            new CommandSpec("groups settings", "NAME", "show all settings of a group"),
+            new CommandSpec("groups alter", "NAME", "change a group's settings, such as its retries and dead letters"),
+            new CommandSpec("groups redrive", "NAME", "send a share group's dead letters back"),
             new CommandSpec("groups reset", "NAME", "reset a group's committed offsets"),
             new CommandSpec("groups delete-offsets", "NAME", "delete a group's committed offsets for a topic"),
             new CommandSpec("groups remove-member", "NAME", "remove a member from a group"),
@@ -120,6 +123,9 @@ public final class Commands {
             case "topics delete" -> new TopicsDeleteCommand();
             case "groups list" -> new GroupsListCommand();
             case "groups describe" -> new GroupsDescribeCommand();
+            case "groups settings" -> new GroupsSettingsCommand();
+            case "groups alter" -> new GroupsAlterCommand();
+            case "groups redrive" -> new GroupsRedriveCommand();
             case "groups reset" -> new GroupsResetCommand();
             case "groups delete-offsets" -> new GroupsDeleteOffsetsCommand();
             case "groups remove-member" -> new GroupsRemoveMemberCommand();

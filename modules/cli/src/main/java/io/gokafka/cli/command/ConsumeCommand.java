@@ -84,6 +84,9 @@ final class ConsumeCommand implements Command {
     private final FilterOptions filter = new FilterOptions();
 
     @ParametersDelegate
+    private final QueueOptions queue = new QueueOptions();
+
+    @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @ParametersDelegate
@@ -95,27 +98,48 @@ final class ConsumeCommand implements Command {
         invocation.plain().end();
         Optional<StartPosition> start = start();
         checkTogether(start);
+        checkQueue(target, start);
         LateClient late = new LateClient(connection, invocation, Duration.ofSeconds(30));
         RecordDecoder decoder = new RecordDecoder(late::codec);
         Predicate<Record> wanted = filter.wanted(group != null, decode ? decoder::decode : _ -> Decoding.PLAIN);
         List<OffsetRange> ranges =
                 filter.ranges(start.isPresent() || target.partition().isPresent(), group != null, follow);
         RecordSink sink = sink(invocation, decoder);
-        try (GokafkaClient client = late.get();
-                Consumer consumer = client.consumer(consumerConfig(start))) {
-            Reading reading = new Reading(
-                    client,
-                    consumer,
-                    sink,
-                    new Reading.Plan(target, start, group != null, follow, isolation, ranges, wanted));
-            reading.begin(); // until then there is nothing to write out or to commit when it is stopped
-            invocation.stop().onStop(reading::stop, Duration.ofSeconds(5));
-            reading.run();
+        try (GokafkaClient client = late.get()) {
+            if (queue.isSet()) {
+                new QueueReading(invocation, client, sink, queue, target.topic()).run(start, follow);
+            } else {
+                read(invocation, client, sink, new Reading.Plan(target, start, group != null, follow, isolation, ranges, wanted));
+            }
             tellIfNothing(invocation.terminal(), sink);
         } finally {
             sink.end();
         }
         return ExitCode.OK;
+    }
+
+    private void read(Invocation invocation, GokafkaClient client, RecordSink sink, Reading.Plan plan) {
+        try (Consumer consumer = client.consumer(consumerConfig(plan.start()))) {
+            Reading reading = new Reading(client, consumer, sink, plan);
+            reading.begin(); // until then there is nothing to write out or to commit when it is stopped
+            invocation.stop().onStop(reading::stop, Duration.ofSeconds(5));
+            reading.run();
+        }
+    }
+
+    private void checkQueue(TargetOptions.Target target, Optional<StartPosition> start) {
+        queue.check();
+        queue.exclude(group != null, "--group", "a share group is named by --queue alone");
+        queue.exclude(filter.isSet(), "--offsets, --search or --filter", "a worker takes every record that it gets");
+        queue.exclude(target.partition().isPresent(), "a partition", "the group assigns the partitions");
+        queue.exclude(
+                isolation != Isolation.READ_UNCOMMITTED,
+                "--isolation",
+                "set share.isolation.level by 'gokafka groups alter'");
+        queue.exclude(
+                start.filter(StartPosition.AtOffset.class::isInstance).isPresent(),
+                "--from OFFSET",
+                "move the group by 'gokafka groups reset'");
     }
 
     /** Consumers of other tools wait; somebody who looks at a screen may think that this one does not work. */

@@ -45,6 +45,11 @@ final class FilterOptions {
             description = "Print only records whose JSON fields match, as 'customer.country = DE and total > 100'")
     private @Nullable String filter;
 
+    /** Whether a flag chooses among the records. */
+    boolean isSet() {
+        return offsets != null || search != null || filter != null;
+    }
+
     /** Empty without {@code --offsets}. {@code isPlaced} says whether other flags name a partition or a start. */
     List<OffsetRange> ranges(boolean isPlaced, boolean inGroup, boolean follows) {
         if (offsets == null) {

@@ -82,8 +82,14 @@ final class GroupViews {
     }
 
     static void json(JsonWriter json, DescribeGroup.Result group, List<Row> rows) {
-        json.object()
-                .field("name", group.name())
+        fields(json.object(), group).name("partitions").array();
+        rows.forEach(row -> row(json, row));
+        json.endArray().endObject();
+    }
+
+    /** What groups of all types have. */
+    static JsonWriter fields(JsonWriter json, DescribeGroup.Result group) {
+        json.field("name", group.name())
                 .field("type", type(group.type()))
                 .field("protocolType", group.protocolType())
                 .field("state", state(group.state()))
@@ -92,9 +98,7 @@ final class GroupViews {
                 .name("members")
                 .array();
         group.members().forEach(m -> member(json, m));
-        json.endArray().name("partitions").array();
-        rows.forEach(row -> row(json, row));
-        json.endArray().endObject();
+        return json.endArray();
     }
 
     private static void member(JsonWriter json, DescribeGroup.Member member) {
@@ -124,7 +128,7 @@ final class GroupViews {
                 .endObject();
     }
 
-    private static void number(JsonWriter json, String name, OptionalLong number) {
+    static void number(JsonWriter json, String name, OptionalLong number) {
         json.name(name);
         if (number.isPresent()) {
             json.value(number.getAsLong());

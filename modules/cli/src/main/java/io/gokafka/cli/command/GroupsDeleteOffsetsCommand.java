@@ -44,11 +44,9 @@ final class GroupsDeleteOffsetsCommand implements Command {
             Values.partition(partition.toString());
         }
         try (GokafkaClient client = connection.connect(invocation)) {
-            Set<TopicPartition> committed = committed(client, group, topicName);
-            Map<TopicPartition, Failure> failures = client.groups().deleteOffsets(group, committed);
-            failures.values().stream().findFirst().ifPresent(failure -> {
-                throw failure.toException();
-            });
+            Set<TopicPartition> committed = ShareGroups.isShareGroup(client, group)
+                    ? deleteShared(client, group, topicName)
+                    : deleteCommitted(client, group, topicName);
             output.showLine(
                     invocation.out(),
                     "deleted " + Amounts.plural(committed.size(), "offset") + " of group " + group,
@@ -57,8 +55,27 @@ final class GroupsDeleteOffsetsCommand implements Command {
         return ExitCode.OK;
     }
 
-    private Set<TopicPartition> committed(GokafkaClient client, String group, String topicName) {
-        Set<TopicPartition> committed = client.groups().offsets(group).keySet().stream()
+    private Set<TopicPartition> deleteShared(GokafkaClient client, String group, String topicName) {
+        if (partition != null) {
+            throw CliException.failed("a share group forgets whole topics only; leave --partition out");
+        }
+        Set<TopicPartition> used =
+                chosen(ShareGroups.startOffsets(client, group).keySet(), group, topicName);
+        client.queues().deleteOffsets(group, topicName);
+        return used;
+    }
+
+    private Set<TopicPartition> deleteCommitted(GokafkaClient client, String group, String topicName) {
+        Set<TopicPartition> committed = chosen(client.groups().offsets(group).keySet(), group, topicName);
+        Map<TopicPartition, Failure> failures = client.groups().deleteOffsets(group, committed);
+        failures.values().stream().findFirst().ifPresent(failure -> {
+            throw failure.toException();
+        });
+        return committed;
+    }
+
+    private Set<TopicPartition> chosen(Set<TopicPartition> all, String group, String topicName) {
+        Set<TopicPartition> committed = all.stream()
                 .filter(p -> p.topic().equals(topicName))
                 .filter(p -> partition == null || partition == p.partition())
                 .collect(Collectors.toSet());

@@ -4,6 +4,7 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.error.ExitCode;
@@ -32,6 +33,12 @@ final class GroupsDescribeCommand implements Command {
         invocation.plain().end();
         try (GokafkaClient client = connection.connect(invocation)) {
             DescribeGroup.Result group = ClassicMembers.readable(client.groups().describe(name));
+            if (group.type() == GroupType.SHARE) {
+                QueueViews.Queue queue = ShareGroups.describe(client, group);
+                output.showLine(
+                        invocation.out(), QueueViews.text(queue).stripTrailing(), json -> QueueViews.json(json, queue));
+                return ExitCode.OK;
+            }
             List<GroupViews.Row> rows = rows(client, group);
             if (!output.isJson()) {
                 invocation.out().text(GroupViews.heading(group));

@@ -8,7 +8,7 @@ import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** Lists the consumer groups. */
+/** Lists the consumer groups and share groups. */
 final class GroupsListCommand implements Command {
     @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();

@@ -5,6 +5,7 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
@@ -50,6 +51,9 @@ final class GroupsResetCommand implements Command {
             description = "Make the group if there is none, so that its first member begins there")
     private boolean create;
 
+    @Parameter(names = "--share", order = 6, description = "With --create: make a share group, not a consumer group")
+    private boolean share;
+
     @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();
 
@@ -66,10 +70,14 @@ final class GroupsResetCommand implements Command {
             Values.partition(partition.toString());
         }
         try (GokafkaClient client = connection.connect(invocation)) {
-            checkGroup(client, group);
-            Map<TopicPartition, CommittedOffset> before = client.groups().offsets(group);
+            boolean isShared = isShareGroup(client, group);
+            Map<TopicPartition, CommittedOffset> before = isShared
+                    ? ShareGroups.startOffsets(client, group)
+                    : client.groups().offsets(group);
             Map<TopicPartition, Long> after = offsets(client.topics(), topicName, position);
-            if (!dryRun) {
+            if (!dryRun && isShared) {
+                client.queues().reset(group, after);
+            } else if (!dryRun) {
                 client.groups().commit(group, after);
             }
             output.show(invocation.out(), () -> table(before, after), json -> json(json, before, after));
@@ -78,19 +86,24 @@ final class GroupsResetCommand implements Command {
     }
 
     /** A slip in the name would make a group that nobody reads with, and leave the one that was meant as it is. */
-    private void checkGroup(GokafkaClient client, String group) {
-        if (create) {
-            return;
-        }
+    private boolean isShareGroup(GokafkaClient client, String group) {
+        GroupType type;
         try {
-            var _ = client.groups().describe(group);
+            type = client.groups().describe(group).type();
         } catch (RequestException e) {
             if (e.code() != ErrorCode.UNKNOWN_GROUP) {
                 throw e;
             }
+            if (create) {
+                return share;
+            }
             throw CliException.of(
                     ExitCode.FAILED, e.getMessage() + "; to say where a new group begins, add --create", e);
         }
+        if (share && type != GroupType.SHARE) {
+            throw CliException.failed("'" + group + "' is a consumer group; leave --share out, or choose another name");
+        }
+        return type == GroupType.SHARE;
     }
 
     private static String required(String flag, @Nullable String value) {

@@ -59,6 +59,11 @@ final class RecordSink {
         return records >= limit;
     }
 
+    /** How many more records may be written. */
+    long room() {
+        return limit - records;
+    }
+
     boolean isEmpty() {
         return records == 0;
     }

@@ -43,7 +43,7 @@ final class StatusViews {
                                         .orElse("")
                                 + LinkViews.statusLines(status.links()),
                         brokers(status.brokers()),
-                        moves(status),
+                        moves(status) + QueueViews.statusTable(status.queues()),
                         status.attention().isEmpty()
                                 ? "Nothing needs attention."
                                 : "Needs attention:\n- " + String.join("\n- ", status.attention()));
@@ -105,6 +105,9 @@ final class StatusViews {
         status.balance().ifPresent(balance -> BalanceViews.json(json.name("balance"), balance));
         if (!status.links().isEmpty()) {
             LinkViews.json(json.name("links"), status.links());
+        }
+        if (!status.queues().isEmpty()) {
+            QueueViews.json(json.name("queues"), status.queues());
         }
         rates(json, status.rates()).name("brokers").array();
         for (DescribeStatus.Broker broker : status.brokers()) {

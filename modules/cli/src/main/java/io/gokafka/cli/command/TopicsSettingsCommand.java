@@ -26,13 +26,13 @@ final class TopicsSettingsCommand implements Command {
         return ExitCode.OK;
     }
 
-    private static Table table(List<DescribeConfig.Entry> settings) {
+    static Table table(List<DescribeConfig.Entry> settings) {
         Table table = Table.of("SETTING", "VALUE", "SOURCE");
         settings.forEach(s -> table.row(s.name(), s.value().orElse(""), SettingViews.source(s)));
         return table;
     }
 
-    private static void json(JsonWriter json, List<DescribeConfig.Entry> settings) {
+    static void json(JsonWriter json, List<DescribeConfig.Entry> settings) {
         json.array();
         settings.forEach(s -> SettingViews.json(json, s));
         json.endArray();

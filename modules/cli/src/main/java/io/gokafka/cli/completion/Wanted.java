@@ -26,7 +26,7 @@ sealed interface Wanted {
     static Wanted value(Flag flag) {
         return switch (flag.name()) {
             case "--topic" -> new Named("topics");
-            case "--group" -> new Named("groups");
+            case "--group", "--queue" -> new Named("groups");
             default -> of(flag.placeholder());
         };
     }

@@ -7,6 +7,7 @@ import { Links, Loaded, Title } from './ui.js';
 import { Access } from './pages/access.js';
 import { Broker, Brokers } from './pages/brokers.js';
 import { Group, Groups } from './pages/groups.js';
+import { Queue, Queues } from './pages/queues.js';
 import { Overview } from './pages/overview.js';
 import { Quotas } from './pages/quotas.js';
 import { Schemas, Subject } from './pages/schemas.js';
@@ -17,7 +18,7 @@ const NotFound = () => html`<${Title} text="No such page" /><p>There is nothing 
 
 /** By the first part of the address: the page of all, and that of one by its name. */
 const PAGES = new Map([
-  ['', [Overview]], ['topics', [Topics, Topic]], ['groups', [Groups, Group]], ['brokers', [Brokers, Broker]], ['access', [Access]], ['login', [Login]],
+  ['', [Overview]], ['topics', [Topics, Topic]], ['groups', [Groups, Group]], ['queues', [Queues, Queue]], ['brokers', [Brokers, Broker]], ['access', [Access]], ['login', [Login]],
   ['schemas', [Schemas, Subject]], ['transactions', [Transactions, Transaction]], ['quotas', [Quotas]],
 ]);
 
@@ -58,6 +59,7 @@ function Header({ session, section }) {
     session.seesCluster && ['Overview', '#/'],
     ['Topics', '#/topics'],
     ['Groups', '#/groups'],
+    ['Queues', '#/queues'],
     ['Schemas', '#/schemas'],
     ['Transactions', '#/transactions'],
     session.seesCluster && ['Brokers', '#/brokers'],

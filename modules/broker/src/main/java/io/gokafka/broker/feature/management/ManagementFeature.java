@@ -20,6 +20,7 @@ import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.contract.SchemaUsage;
+import io.gokafka.broker.feature.contract.QueueUsage;
 import io.gokafka.broker.feature.management.console.Backend;
 import io.gokafka.broker.feature.management.console.ClusterRequests;
 import io.gokafka.broker.feature.management.console.SchemaCache;
@@ -113,6 +114,7 @@ public final class ManagementFeature implements BrokerFeature {
                             kernel.peers(),
                             context.find(BalanceReport.class).orElse(Optional::empty),
                             context.find(LinksReport.class).orElse(List::of),
+                            context.find(QueueUsage.class).orElse(List::of),
                             clock),
                     meters.isOn());
             context.addJob(surveyor.job());

@@ -17,6 +17,8 @@ import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.Unfolding;
 import java.time.Duration;
@@ -144,8 +146,8 @@ final class QueueMeter {
     private Measure measure(MeasureQueues.Queue wanted) {
         Key key = wanted.key();
         try {
-            PartitionReader reader =
-                    services.led(key.topicId(), key.partition()).reader();
+            HostedPartition partition = services.led(key.topicId(), key.partition());
+            PartitionReader reader = partition.reader();
             if (wanted.hasDeadLetters()) {
                 queues.resume(key);
             }
@@ -156,11 +158,11 @@ final class QueueMeter {
                     .map(queue -> queue.look(SharePartition::locked))
                     .orElse(0L);
             long start = reader.logStartOffset();
-            return new Measure(
-                    start,
-                    reader.end(isolation),
-                    inFlight,
-                    timestamp(reader, Math.max(start, wanted.startOffset()), isolation));
+            long oldest = timestamp(reader, Math.max(start, wanted.startOffset()), isolation);
+            long delay = partition instanceof Partition ofClients
+                    ? ofClients.config().timestamps().deliveryDelayMillis()
+                    : 0;
+            return new Measure(start, reader.end(isolation), inFlight, oldest < 0 ? oldest : oldest + delay);
         } catch (RequestException e) {
             return UNKNOWN;
         }

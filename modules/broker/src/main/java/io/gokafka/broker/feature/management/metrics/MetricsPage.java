@@ -51,6 +51,12 @@ public record MetricsPage(
             LinkMetrics.writeTo(survey.status().links(), out);
             topics(survey, whole, out);
         }
+        QueueMetrics.writeTo(
+                survey.queues().groups().values().stream()
+                        .filter(group -> whole || group.coordinator().equals(self))
+                        .toList(),
+                survey.time(),
+                out);
         ExporterMetrics exporter = new ExporterMetrics(out);
         exporter.groups(survey.groups().values().stream()
                 .filter(group -> whole || group.coordinator().equals(self))

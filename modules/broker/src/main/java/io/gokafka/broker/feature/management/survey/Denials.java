@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.management.survey;
 
 import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.QueueSummary;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
@@ -37,7 +38,13 @@ public record Denials(Rights rights, RequestContext client) {
                 group.positions().stream()
                         .filter(position -> topics.containsKey(position.topic()))
                         .toList()));
-        return new Survey(survey.time(), survey.hasMetadataLeader(), survey.status(), topics, groups);
+        return new Survey(survey.time(), survey.hasMetadataLeader(), survey.status(), topics, groups, queues(survey));
+    }
+
+    private QueueSurvey queues(Survey survey) {
+        return survey.queues()
+                .only(each -> !hidesTopic(each.topic())
+                        && !rights.isDenied(client, Right.group(Operation.DESCRIBE, each.group())));
     }
 
     /** The status without the moves of hidden topics, and without their names in what needs attention. */
@@ -53,7 +60,8 @@ public record Denials(Rights rights, RequestContext client) {
                         .toList(),
                 attention(survey),
                 all.balance(),
-                all.links());
+                all.links(),
+                QueueSummary.byGroup(queues(survey).partitions(), survey.time()));
     }
 
     private List<String> attention(Survey survey) {

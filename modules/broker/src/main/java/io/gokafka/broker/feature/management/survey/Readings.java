@@ -14,9 +14,20 @@ import java.util.Map;
  * @param cluster the metadata, with all topics
  * @param moves the partitions that are being moved
  * @param usage of the brokers that answered
+ * @param queues the share groups of the brokers that answered
  */
 record Readings(
         long time,
         Metadata.Result cluster,
         List<ListReassignments.Reassignment> moves,
-        Map<BrokerId, DescribeUsage.Result> usage) {}
+        Map<BrokerId, DescribeUsage.Result> usage,
+        QueueSurvey queues) {
+    /** Of a cluster without share groups. */
+    Readings(
+            long time,
+            Metadata.Result cluster,
+            List<ListReassignments.Reassignment> moves,
+            Map<BrokerId, DescribeUsage.Result> usage) {
+        this(time, cluster, moves, usage, QueueSurvey.NONE);
+    }
+}

@@ -15,13 +15,15 @@ import java.util.stream.Stream;
  * @param time when, in milliseconds since 1970; 0 before the first survey
  * @param topics by name, sorted
  * @param groups by name, sorted
+ * @param queues the share groups. {@link Denials#status} sums them up for a client, so {@code status} lacks them
  */
 public record Survey(
         long time,
         boolean hasMetadataLeader,
         DescribeStatus.Result status,
         Map<String, TopicFigures> topics,
-        Map<String, GroupLag> groups) {
+        Map<String, GroupLag> groups,
+        QueueSurvey queues) {
     static final Survey NONE = new Survey(
             0,
             false,
@@ -33,7 +35,8 @@ public record Survey(
                     List.of(),
                     List.of("This broker is starting, and has no figures yet.")),
             Map.of(),
-            Map.of());
+            Map.of(),
+            QueueSurvey.NONE);
 
     /** The same survey with the state of balance and repair, and with what needs attention there. */
     Survey with(DescribeBalance.Result balance) {
@@ -47,7 +50,7 @@ public record Survey(
                         .toList(),
                 Optional.of(balance),
                 status.links());
-        return new Survey(time, hasMetadataLeader, whole, topics, groups);
+        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues);
     }
 
     /** The same survey with the links, and with what needs attention there. */
@@ -62,7 +65,7 @@ public record Survey(
                         .toList(),
                 status.balance(),
                 links);
-        return new Survey(time, hasMetadataLeader, whole, topics, groups);
+        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues);
     }
 
     /** All partitions, by topic and number. */

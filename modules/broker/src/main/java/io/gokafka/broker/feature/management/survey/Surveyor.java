@@ -7,6 +7,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.LinksReport;
+import io.gokafka.broker.feature.contract.QueueUsage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
@@ -44,6 +45,7 @@ public final class Surveyor {
             Peers peers,
             BalanceReport balance,
             LinksReport links,
+            QueueUsage queues,
             InstantSource clock) {}
 
     private final Sources from;
@@ -121,6 +123,7 @@ public final class Surveyor {
 
     private Readings read() throws InterruptedException {
         ClusterMetadata metadata = from.metadata();
+        QueueReader queues = QueueReader.start(from);
         Map<BrokerId, DescribeUsage.Result> usage = askAll();
         Metadata.Result cluster = new Metadata.Result(
                 from.cluster().clusterId(),
@@ -135,7 +138,8 @@ public final class Surveyor {
                 from.clock().millis(),
                 cluster,
                 metadata.reassignments(new ListReassignments(Optional.empty())).reassignments(),
-                usage);
+                usage,
+                queues.await());
     }
 
     private Map<BrokerId, DescribeUsage.Result> askAll() throws InterruptedException {

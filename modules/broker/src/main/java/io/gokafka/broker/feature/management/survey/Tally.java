@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Makes a survey from readings and from those before them. Pure; for one use. */
 final class Tally {
@@ -45,7 +46,8 @@ final class Tally {
                 now.cluster().metadataLeader().isPresent(),
                 tally.status(before),
                 Collections.unmodifiableMap(tally.topics),
-                Collections.unmodifiableMap(tally.groups));
+                Collections.unmodifiableMap(tally.groups),
+                now.queues());
     }
 
     /** By the broker's own uptime, which no clock disturbs. After a restart there is no rate this once. */
@@ -99,7 +101,7 @@ final class Tally {
                 all.size(),
                 count(all, each -> each.state().leader().isEmpty()),
                 count(all, PartitionFigures::isUnderReplicated),
-                groups.size());
+                groups.size() + now.queues().groups().size());
         return new DescribeStatus.Result(
                 now.cluster().clusterId(),
                 now.cluster().brokers().stream()
@@ -108,7 +110,8 @@ final class Tally {
                 counts,
                 brokerRates.values().stream().reduce(Traffic.NONE, Traffic::plus),
                 MoveEstimates.of(now, this::partition, before),
-                Attention.of(now, all));
+                Stream.concat(Attention.of(now, all).stream(), now.queues().attention(before.queues()).stream())
+                        .toList());
     }
 
     private DescribeStatus.Broker broker(BrokerInfo broker, List<PartitionFigures> all) {

@@ -1,0 +1,66 @@
+package io.gokafka.api.request;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * The sums of a share group's {@link QueueFigures}. A sum is empty when a partition's figure is not known, as while the partition has no leader.
+ *
+ * @param group the share group
+ * @param waiting the records that wait for a delivery
+ * @param inFlight the records that members hold
+ * @param retried how often a record was put back for another delivery
+ * @param dead how many records were rejected or have used up their deliveries
+ * @param deadPending the dead records that wait to be written to the dead-letter topic
+ * @param oldestAgeSeconds the age of the oldest record that is not finished; 0 when all are finished
+ */
+public record QueueSummary(
+        String group,
+        OptionalLong waiting,
+        OptionalLong inFlight,
+        OptionalLong retried,
+        OptionalLong dead,
+        OptionalLong deadPending,
+        OptionalLong oldestAgeSeconds) {
+
+    /**
+     * Sums up partitions of one group.
+     *
+     * @param now milliseconds since 1970
+     */
+    public static QueueSummary of(String group, Collection<QueueFigures> partitions, long now) {
+        OptionalLong waiting = sum(partitions, QueueFigures::waiting);
+        long oldest = partitions.stream()
+                .mapToLong(QueueFigures::oldestTimestamp)
+                .filter(timestamp -> timestamp >= 0)
+                .reduce(now, Math::min);
+        return new QueueSummary(
+                group,
+                waiting,
+                sum(partitions, QueueFigures::inFlight),
+                sum(partitions, QueueFigures::retried),
+                sum(partitions, QueueFigures::dead),
+                sum(partitions, QueueFigures::deadPending),
+                waiting.isPresent() ? OptionalLong.of((now - oldest) / 1000) : OptionalLong.empty());
+    }
+
+    /** Sums up each group, in the order of the groups' names. */
+    public static List<QueueSummary> byGroup(Collection<QueueFigures> partitions, long now) {
+        return partitions.stream()
+                .collect(Collectors.groupingBy(QueueFigures::group, TreeMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(group -> of(group.getKey(), group.getValue(), now))
+                .toList();
+    }
+
+    private static OptionalLong sum(Collection<QueueFigures> partitions, ToLongFunction<QueueFigures> figure) {
+        return partitions.stream().mapToLong(figure).anyMatch(value -> value < 0)
+                ? OptionalLong.empty()
+                : OptionalLong.of(partitions.stream().mapToLong(figure).sum());
+    }
+}

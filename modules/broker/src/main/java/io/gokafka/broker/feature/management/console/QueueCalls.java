@@ -1,0 +1,79 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.DescribeShareOffsets;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupState;
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.QueueSummary;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.management.survey.Survey;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Share groups. The list is that of the last survey; one group is asked of its coordinator. */
+final class QueueCalls {
+    private record View(String name, GroupState state, int members, QueueSummary figures) {}
+
+    private record Partition(String topic, int partition, long startOffset, QueueSummary figures) {}
+
+    private record Setting(String name, Optional<String> value, boolean isDefault) {}
+
+    private QueueCalls() {}
+
+    static Object list(Call call) throws InterruptedException {
+        Survey survey = call.survey();
+        List<QueueFigures> visible = survey.queues().partitions().stream()
+                .filter(each -> call.seesGroup(each.group()) && call.seesTopic(each.topic()))
+                .toList();
+        Stream<QueueSummary> rows = QueueSummary.byGroup(visible, survey.time()).stream()
+                .sorted(call.<QueueSummary>order(Map.of(
+                        "waiting", row -> (double) row.waiting().orElse(0),
+                        "dead", row -> (double) row.dead().orElse(0),
+                        "oldest", row -> (double) row.oldestAgeSeconds().orElse(0))));
+        return call.page(rows, QueueSummary::group);
+    }
+
+    static Object describe(Call call) {
+        DescribeGroup.Result group = shareGroup(call);
+        return new View(group.name(), group.state(), group.members().size(), sums(call, figures(call)));
+    }
+
+    static Object partitions(Call call) {
+        var _ = shareGroup(call);
+        return call.page(figures(call).stream(), QueueFigures::topic)
+                .map(each ->
+                        new Partition(each.topic(), each.partition(), each.startOffset(), sums(call, List.of(each))));
+    }
+
+    static Object settings(Call call) {
+        Stream<Setting> settings =
+                call.ask(new DescribeConfig(new DescribeConfig.Resource.Group(call.name()))).entries().stream()
+                        .filter(each ->
+                                each.name().startsWith("share.") || each.name().startsWith("errors."))
+                        .map(each ->
+                                new Setting(each.name(), each.value(), each.source() != DescribeConfig.Source.GROUP));
+        return call.page(settings, Setting::name);
+    }
+
+    private static DescribeGroup.Result shareGroup(Call call) {
+        DescribeGroup.Result group = GroupCalls.group(call);
+        if (group.type() != GroupType.SHARE) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_GROUP, "group " + call.name() + " is a consumer group: find it under Groups");
+        }
+        return group;
+    }
+
+    private static List<QueueFigures> figures(Call call) {
+        return call.ask(new DescribeShareOffsets(call.name(), Optional.empty())).partitions();
+    }
+
+    private static QueueSummary sums(Call call, List<QueueFigures> partitions) {
+        return QueueSummary.of(call.name(), partitions, call.backend().clock().millis());
+    }
+}

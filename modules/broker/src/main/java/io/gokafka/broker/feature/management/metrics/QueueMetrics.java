@@ -1,0 +1,56 @@
+package io.gokafka.broker.feature.management.metrics;
+
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.QueueSummary;
+import io.gokafka.broker.feature.management.survey.QueueSurvey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The metrics of share groups, by group and topic. A figure that is not known has no sample. */
+final class QueueMetrics {
+    private record Row(String topic, QueueSummary sums) {}
+
+    private final List<Row> rows = new ArrayList<>();
+
+    private QueueMetrics() {}
+
+    /** @param now the time of the survey, in milliseconds since 1970 */
+    static void writeTo(List<QueueSurvey.Group> groups, long now, Exposition out) {
+        QueueMetrics metrics = new QueueMetrics();
+        groups.forEach(group -> group.partitions().stream()
+                .collect(Collectors.groupingBy(QueueFigures::topic, TreeMap::new, Collectors.toList()))
+                .forEach((topic, partitions) -> metrics.rows.add(
+                        new Row(topic, QueueSummary.of(partitions.getFirst().group(), partitions, now)))));
+        if (!groups.isEmpty()) {
+            metrics.write(out);
+        }
+    }
+
+    private void write(Exposition out) {
+        add(out.gauge("gokafka_queue_waiting", "Records that wait for a delivery."), QueueSummary::waiting);
+        add(out.gauge("gokafka_queue_in_flight", "Records that workers hold."), QueueSummary::inFlight);
+        add(
+                out.gauge("gokafka_queue_oldest_age_seconds", "The age of the oldest record that is not finished."),
+                QueueSummary::oldestAgeSeconds);
+        add(
+                out.counter("gokafka_queue_retried_total", "How often a record was put back for another delivery."),
+                QueueSummary::retried);
+        add(
+                out.counter("gokafka_queue_dead_total", "Records that were rejected or have used up their deliveries."),
+                QueueSummary::dead);
+        add(
+                out.gauge("gokafka_queue_dead_pending", "Dead records that are not in the dead-letter topic yet."),
+                QueueSummary::deadPending);
+    }
+
+    private void add(Exposition family, Function<QueueSummary, OptionalLong> figure) {
+        for (Row row : rows) {
+            figure.apply(row.sums())
+                    .ifPresent(value -> family.add(value, "group", row.sums().group(), "topic", row.topic()));
+        }
+    }
+}

@@ -1,0 +1,295 @@
+package io.gokafka.broker.lifecycle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Header;
+import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.config.ConfigLoader;
+import io.gokafka.broker.feature.BuiltInFeatures;
+import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.client.ClientConfig;
+import io.gokafka.client.Consumer;
+import io.gokafka.client.ConsumerConfig;
+import io.gokafka.client.ConsumerRecord;
+import io.gokafka.client.Delivery;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.Producer;
+import io.gokafka.client.ProducerConfig;
+import io.gokafka.client.ProducerRecord;
+import io.gokafka.client.QueueConfig;
+import io.gokafka.client.QueueConsumer;
+import io.gokafka.client.Receipt;
+import io.gokafka.client.Redrive;
+import io.gokafka.tck.consensus.Await;
+import io.gokafka.tck.consensus.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Java client's queues, the metrics and the console's API, on a whole broker in this JVM. Each test has a group and a topic of one name. */
+@SuppressWarnings("NullAway.Init") // the fields are set before all tests
+final class QueueClientTest {
+    private static final Duration LONG = Duration.ofSeconds(30);
+
+    private static RunningBroker broker;
+    private static GokafkaClient client;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        Plugins plugins = Plugins.discover(List.of());
+        Map<String, String> settings = Map.of(
+                "id", "node1",
+                "data-dir", folder.toString(),
+                "raft-addr", "127.0.0.1:" + FreePorts.next(),
+                "grpc-addr", "127.0.0.1:0",
+                "http-addr", "127.0.0.1:0",
+                "transports", "grpc",
+                "founding-wait", "0ms",
+                "shutdown-timeout", "0ms");
+        broker = BrokerStartup.start(
+                ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, BuiltInFeatures.all(), "test");
+        Await.result(broker.ready());
+        client = GokafkaClient.connect(
+                ClientConfig.of(broker.info().endpoint("grpc").orElseThrow().toString()));
+    }
+
+    @AfterAll
+    static void stop() {
+        client.close();
+        broker.close();
+    }
+
+    private static void queue(String name, int partitions, Map<String, String> topicSettings) {
+        client.topics().create(name, partitions, 1, topicSettings);
+        set(name, "share.auto.offset.reset", "earliest");
+    }
+
+    private static void deadLetters(String group, boolean copies) {
+        client.topics().create("dlq." + group, 1, 1, Map.of("errors.deadletterqueue.group.enable", "true"));
+        set(group, "errors.deadletterqueue.topic.name", "dlq." + group);
+        set(group, "errors.deadletterqueue.copy.record.enable", Boolean.toString(copies));
+    }
+
+    private static void set(String group, String name, String value) {
+        client.groups()
+                .alterSettings(
+                        group,
+                        List.of(new AlterTopicConfig.Change(name, AlterTopicConfig.Operation.SET, Optional.of(value))));
+    }
+
+    private static void send(String topic, List<String> values) {
+        try (Producer producer = client.producer(ProducerConfig.defaults())) {
+            values.stream()
+                    .map(value -> producer.send(ProducerRecord.of(topic, "key of " + value, value)
+                            .withHeaders(List.of(Header.of("h", value)))))
+                    .toList()
+                    .forEach(Await::result);
+        }
+    }
+
+    private static QueueConsumer worker(String name) {
+        return client.queueConsumer(QueueConfig.of(name, name));
+    }
+
+    private static Delivery next(QueueConsumer worker) {
+        return worker.receive(LONG).orElseThrow();
+    }
+
+    private static void reject(String name, QueueConsumer worker, int records) {
+        for (int i = 0; i < records; i++) {
+            assertTrue(Await.result(next(worker).reject()).isConfirmed());
+        }
+        Await.until("the dead letters", () -> end("dlq." + name) == records);
+    }
+
+    private static long end(String topic) {
+        return client.topics().offset(new TopicPartition(topic, 0), new ListOffsets.Query.Latest());
+    }
+
+    private static String get(String path) {
+        URI page =
+                URI.create("http://" + broker.info().endpoint(BrokerInfo.HTTP).orElseThrow() + path);
+        try (InputStream in = page.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void threadsOfOneWorkerProcessEveryRecordAndRetryWhatFails() throws InterruptedException {
+        queue("many", 3, Map.of());
+        List<String> values = IntStream.range(0, 60).mapToObj(Integer::toString).toList();
+        send("many", values);
+        Set<String> done = ConcurrentHashMap.newKeySet();
+        List<Thread> threads = new ArrayList<>();
+        try (QueueConsumer worker = worker("many")) {
+            for (int i = 0; i < 4; i++) {
+                threads.add(Thread.startVirtualThread(() -> worker.process(delivery -> {
+                    String value = String.valueOf(delivery.record().valueText());
+                    if (value.equals("7") && delivery.count() == 1) {
+                        throw new IllegalStateException("as the test wants");
+                    }
+                    done.add(value);
+                })));
+            }
+            Await.until("all are processed", () -> done.size() == values.size());
+            worker.stop();
+            for (Thread thread : threads) {
+                assertTrue(thread.join(LONG));
+            }
+        }
+        List<QueueFigures> figures = client.queues().figures("many");
+        assertEquals(0, figures.stream().mapToLong(QueueFigures::lag).sum(), "closing sends the last accepts");
+        assertEquals(1, figures.stream().mapToLong(QueueFigures::retried).sum());
+        assertEquals(List.of(), client.groups().describe("many").members());
+    }
+
+    @Test
+    void aWorkerTakesOnlyWhatItAsksForAndHandsItBackWhenItCloses() {
+        queue("few", 1, Map.of());
+        send("few", List.of("a", "b"));
+        try (QueueConsumer second = worker("few")) {
+            Delivery abandoned;
+            try (QueueConsumer first = worker("few")) {
+                abandoned = next(first);
+                assertTrue(Await.result(abandoned.renew()).isConfirmed());
+                Delivery other = next(second);
+                assertEquals("b", other.record().valueText());
+                assertTrue(Await.result(other.accept()).isConfirmed());
+                assertThrows(IllegalStateException.class, other::reject);
+            }
+            assertEquals(
+                    Receipt.Status.REFUSED, Await.result(abandoned.accept()).status());
+            Delivery again = next(second);
+            assertEquals("a", again.record().valueText());
+            assertEquals(2, again.count());
+        }
+    }
+
+    @Test
+    void aDelayedRecordReachesConsumersAndWorkersOnlyWhenItIsDue() {
+        queue("late", 1, Map.of("delivery.delay.ms", "1h", "message.timestamp.type", "LogAppendTime"));
+        send("late", List.of("a"));
+        try (QueueConsumer worker = worker("late");
+                Consumer consumer = client.consumer(ConsumerConfig.defaults())) {
+            TopicPartition partition = new TopicPartition("late", 0);
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 0);
+            Await.until("the worker has asked", () -> {
+                assertEquals(Optional.empty(), worker.receive(Duration.ofMillis(50)));
+                assertEquals(List.of(), consumer.poll(Duration.ofMillis(50)));
+                return !client.queues().figures("late").isEmpty();
+            });
+            assertEquals(0, client.queues().figures("late").getFirst().lag());
+            assertEquals(0, end("late"));
+            client.topics()
+                    .alterSettings(
+                            "late",
+                            List.of(new AlterTopicConfig.Change(
+                                    "delivery.delay.ms", AlterTopicConfig.Operation.SET, Optional.of("1"))));
+            assertEquals("a", next(worker).record().valueText());
+            assertEquals("a", consumer.poll(LONG).getFirst().valueText());
+        }
+    }
+
+    @Test
+    void aRedriveSendsEachLetterOnceAndWhole() {
+        for (boolean copies : List.of(true, false)) {
+            String name = "redrive-" + copies;
+            queue(name, 1, Map.of());
+            deadLetters(name, copies);
+            send(name, List.of("a"));
+            try (QueueConsumer worker = worker(name)) {
+                reject(name, worker, 1);
+                assertEquals(
+                        1,
+                        client.queues()
+                                .redrive(Redrive.of(name).withDryRun(true))
+                                .sent());
+                assertEquals(1, end(name), "a dry run writes nothing");
+                assertEquals(1, client.queues().redrive(Redrive.of(name)).sent());
+                assertEquals(0, client.queues().redrive(Redrive.of(name)).sent());
+                ConsumerRecord again = next(worker).record();
+                assertEquals("key of a", again.keyText());
+                assertEquals("a", again.valueText());
+                assertEquals(
+                        List.of(Header.of("h", "a"), Header.of("__dlq.redrive.origin", name + "-0@0")),
+                        again.headers());
+            }
+        }
+    }
+
+    @Test
+    void aRedriveSparesOtherGroupsAndNamesRecordsThatAreGone() {
+        queue("shared", 1, Map.of());
+        deadLetters("shared", false);
+        send("shared", List.of("a", "b"));
+        try (QueueConsumer worker = worker("shared")) {
+            reject("shared", worker, 2);
+        }
+        TopicPartition partition = new TopicPartition("shared", 0);
+        client.groups().commit("audit", Map.of(partition, 2L));
+        RequestException refused =
+                assertThrows(RequestException.class, () -> client.queues().redrive(Redrive.of("shared")));
+        assertTrue(refused.failure().message().contains("audit"), refused.getMessage());
+
+        client.partitions().deleteRecords(partition, 1);
+        client.topics().create("shared-again", 1, 1, Map.of());
+        assertEquals(
+                new Redrive.Result("dlq.shared", 1, 0, 1, List.of("shared-0@0")),
+                client.queues().redrive(Redrive.of("shared").withTarget("shared-again")));
+        assertEquals(2, end("shared"));
+    }
+
+    @Test
+    void metricsStatusAndTheConsoleShowTheFigures() {
+        queue("shown", 1, Map.of());
+        send("shown", List.of("a", "b", "c", "d"));
+        try (QueueConsumer worker = worker("shown")) {
+            assertTrue(Await.result(next(worker).reject()).isConfirmed());
+            assertFalse(next(worker).isAcknowledged());
+            List<String> samples = Stream.of("waiting%s 2", "in_flight%s 1", "dead_total%s 1", "retried_total%s 0")
+                    .map(sample -> "gokafka_queue_" + sample.replace("%s", "{group=\"shown\",topic=\"shown\"}"))
+                    .toList();
+            Await.until(
+                    "a survey",
+                    () -> client.brokers().status().queues().stream()
+                            .anyMatch(queue -> queue.group().equals("shown")
+                                    && queue.inFlight().orElse(0) == 1
+                                    && queue.dead().orElse(0) == 1));
+            String metrics = get("/metrics");
+            assertTrue(metrics.lines().toList().containsAll(samples), metrics);
+            for (String path : List.of("queues?search=shown", "queues/shown", "queues/shown/partitions")) {
+                String answer = get("/api/v1/" + path);
+                assertTrue(answer.contains("\"waiting\":2,\"inFlight\":1,\"retried\":0,\"dead\":1"), answer);
+            }
+            assertTrue(get("/api/v1/queues/shown/settings").contains("earliest"));
+        }
+    }
+}

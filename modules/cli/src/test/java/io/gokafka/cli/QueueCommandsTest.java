@@ -1,0 +1,127 @@
+package io.gokafka.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.RecordBatchBuilder;
+import io.gokafka.api.request.AcknowledgeType;
+import io.gokafka.api.request.Acknowledgement;
+import io.gokafka.api.request.AlterShareOffsets;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.DescribeShareOffsets;
+import io.gokafka.api.request.GroupState;
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.ShareAcknowledge;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.ShareGroupHeartbeat;
+import io.gokafka.api.request.SharedPartition;
+import io.gokafka.api.storage.LogSlice;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class QueueCommandsTest {
+    private static final TopicPartition JOBS = new TopicPartition("jobs", 0);
+    private static final Duration LOCK = Duration.ofSeconds(30);
+
+    private final FakeCluster cluster = new FakeCluster()
+            .withTopic("jobs", 1)
+            .answering(AlterShareOffsets.class, _ -> new AlterShareOffsets.Result(Map.of()));
+    private final Shell shell = new Shell(cluster);
+
+    private void shareGroup(QueueFigures... figures) {
+        cluster.answering(
+                        DescribeGroup.class,
+                        request -> new DescribeGroup.Result(
+                                request.group(), GroupState.EMPTY, 1, List.of(), GroupType.SHARE, "share", "simple"))
+                .answering(
+                        DescribeShareOffsets.class, _ -> new DescribeShareOffsets.Result(List.of(figures), Map.of()));
+    }
+
+    @Test
+    void describeShowsTheFiguresAndADashForWhatIsUnknown() {
+        shareGroup(
+                new QueueFigures("w", "jobs", 0, 10, 1, 7, 2, 3, 4, 1, -1),
+                new QueueFigures("w", "jobs", 1, 20, 1, -1, -1, 0, 0, 0, -1));
+        String out = shell.run("groups", "describe", "w").out().replaceAll(" +", " ");
+        assertTrue(out.contains("jobs 0 10 4 2 3 4 0s\njobs 1 20 - - 0 0 -\n"), out);
+        assertTrue(out.contains("1 record not written yet"), out);
+        String json = shell.run("groups", "describe", "w", "--output", "json").out();
+        assertTrue(json.contains("\"waiting\":null,\"inFlight\":null,\"retried\":3,\"dead\":4"), json);
+    }
+
+    @Test
+    void resetMovesAShareGroupByItsOwnRequest() {
+        shareGroup(new QueueFigures("w", "jobs", 0, 10, 1, 0, 0, 0, 0, 0, -1));
+        Shell.Result result = shell.run("groups", "reset", "w", "--topic", "jobs", "--to", "beginning");
+        assertEquals(0, result.code(), result.err());
+        assertEquals(List.of(new AlterShareOffsets("w", Map.of(JOBS, 0L))), cluster.asked(AlterShareOffsets.class));
+        assertEquals(List.of(), cluster.asked(CommitOffsets.class));
+    }
+
+    @Test
+    void consumeBeginsANewQueueAtTheBeginningAndAcknowledgesWhatItPrints() {
+        shareGroup();
+        cluster.answering(
+                        ShareGroupHeartbeat.class,
+                        _ -> new ShareGroupHeartbeat.Result(1, LOCK, Optional.of(List.of(JOBS))))
+                .answering(ShareFetch.class, _ -> oneRecord())
+                .answering(
+                        ShareAcknowledge.class,
+                        request -> new ShareAcknowledge.Result(
+                                LOCK,
+                                request.partitions().stream()
+                                        .map(each -> new ShareAcknowledge.PartitionResult(
+                                                each.partition(), Optional.empty()))
+                                        .toList()));
+        Shell.Result result =
+                shell.run("consume", "--topic", "jobs", "--queue", "w", "--ack", "reject", "--max-messages", "1");
+        assertEquals("job\n", result.out(), result.err());
+        assertEquals(List.of(new AlterShareOffsets("w", Map.of(JOBS, 0L))), cluster.asked(AlterShareOffsets.class));
+        assertEquals(1, cluster.asked(ShareFetch.class).getFirst().maxRecords());
+        assertEquals(
+                List.of(new Acknowledgement(0, 0, AcknowledgeType.REJECT)),
+                cluster.asked(ShareAcknowledge.class)
+                        .getFirst()
+                        .partitions()
+                        .getFirst()
+                        .acknowledgements());
+        assertEquals(
+                ShareGroupHeartbeat.LEAVE,
+                cluster.asked(ShareGroupHeartbeat.class).getLast().memberEpoch());
+    }
+
+    private static ShareFetch.Result oneRecord() {
+        RecordBatchBuilder builder = new RecordBatchBuilder(64);
+        builder.append(1, null, "job".getBytes(StandardCharsets.UTF_8), List.of());
+        return new ShareFetch.Result(
+                LOCK,
+                List.of(new ShareFetch.PartitionResult(
+                        new SharedPartition("jobs", 0),
+                        Optional.empty(),
+                        Optional.empty(),
+                        LogSlice.of(builder.build().buffer()),
+                        List.of(new ShareFetch.Acquired(0, 0, 1)))));
+    }
+
+    @Test
+    void flagsThatAQueueCannotFollowAreRefusedBeforeAnythingIsAsked() {
+        for (String flags : List.of(
+                "--queue w --group g",
+                "--queue w --partition 0",
+                "--queue w --isolation read_committed",
+                "--queue w --from 7",
+"--queue w --search a",
+                "--ack reject")) {
+            Shell.Result result = Shell.alone().run(("consume --topic jobs " + flags).split(" ", -1));
+            assertEquals(2, result.code(), flags);
+            assertTrue(result.err().contains("--queue"), result.err());
+        }
+    }
+}

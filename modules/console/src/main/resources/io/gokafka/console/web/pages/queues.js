@@ -1,0 +1,90 @@
+// The list of share groups, and one share group with its partitions, workers and settings.
+import { html, useContext, Session } from '../lib.js';
+import { call, path, useApi } from '../api.js';
+import { recordLink } from '../address.js';
+import { command, count, plural, span, visible } from '../format.js';
+import { Change } from '../forms.js';
+import { List, partitionName } from '../table.js';
+import { Badge, Figures, Loaded, Section, Title } from '../ui.js';
+
+const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
+
+const isUnfinished = figures => figures.waiting > 0 || figures.inFlight > 0 || figures.deadPending > 0;
+const oldest = figures => span(isUnfinished(figures) ? figures.oldestAgeSeconds : null);
+
+const FIGURES = [
+  ['Waiting', figures => count(figures.waiting)],
+  ['In flight', figures => count(figures.inFlight)],
+  ['Retried', figures => count(figures.retried)],
+  ['Dead', figures => count(figures.dead)],
+  ['Oldest', oldest],
+];
+
+const figureColumns = of => FIGURES.map(([heading, cell]) => [heading, row => cell(of(row)), 'right']);
+
+export const Queues = () => html`
+  <${Title} text="Queues" />
+  <${List} label="Queues" from="queues" id=${row => row.group} search="Find a queue"
+    sorts=${{ name: 'Name', waiting: 'Waiting', dead: 'Dead', oldest: 'Oldest' }}
+    empty="There is no queue to show yet. A queue appears when a worker of a share group asks for records."
+    columns=${[
+      ['Share group', row => html`<a href=${path`#/queues/${row.group}`}>${visible(row.group)}</a>`],
+      ...figureColumns(row => row),
+    ]} />`;
+
+export function Queue({ name }) {
+  const session = useContext(Session);
+  const at = path`queues/${name}`;
+  const state = useApi(at);
+  const remove = async () => {
+    await call('DELETE', path`groups/${name}`);
+    location.hash = '#/queues';
+    return `Deleted share group ${name}.`;
+  };
+  return html`
+    <${Title} text="Queue ${name}">${state.data && html`
+      <${Change} label="Delete" title="Delete share group ${name}" danger action=${remove}>
+        <p>The group forgets which records are finished. The topics stay. It must have no workers.</p>
+      <//>`}
+    <//>
+    <${Loaded} state=${state}>${({ state, members, figures }) => html`
+      <p class="quiet"><${Badge} kind=${state === 'stable' ? '' : 'plain'}>${state}<//> ${plural(members, 'worker')}</p>
+      <${Figures} all=${FIGURES.map(([label, value]) => [label, value(figures)])} />
+      ${figures.deadPending > 0 && html`<p class="notice warn">${plural(figures.deadPending, 'dead record')} not in the dead-letter topic yet.</p>`}
+      ${figures.dead > 0 && html`<p class="quiet">To send dead letters back: <code>${command(session, 'groups', {}, name).replace(' groups ', ' groups redrive ')}</code></p>`}
+      <${Partitions} at=${at} />
+      <${Workers} name=${name} />
+      <${Settings} at=${at} />`}
+    <//>`;
+}
+
+const Partitions = ({ at }) => html`
+  <${Section} title="Partitions">
+    <${List} label="Partitions" from="${at}/partitions" id=${partitionName} empty="The group has not used a partition yet." columns=${[
+      ['Partition', row => html`<a href=${path`#/topics/${row.topic}`}>${partitionName(row)}</a>`],
+      ['First unfinished', row => isUnfinished(row.figures) && html`<a href=${recordLink(row.topic, row.partition, row.startOffset)}>${count(row.startOffset)}</a>`, 'right'],
+      ...figureColumns(row => row.figures),
+    ]} />
+  <//>`;
+
+const Workers = ({ name }) => html`
+  <${Section} title="Workers">
+    <${List} label="Workers" from=${path`groups/${name}/members`} id=${member => member.id} empty="No worker is running." columns=${[
+      ['Member', member => visible(member.id)],
+      ['Client', member => visible(member.clientId), 'wide'],
+      ['Address', member => member.address, 'wide'],
+      ['Partitions', member => count(member.assigned.length), 'right'],
+    ]} />
+  <//>`;
+
+const Value = ({ name, value }) =>
+  name === DEAD_LETTER_TOPIC && value ? html`<a href=${path`#/topics/${value}`}>${value}</a>` : visible(value || '–');
+
+const Settings = ({ at }) => html`
+  <${Section} title="Settings">
+    <${List} label="Settings" from="${at}/settings" columns=${[
+      ['Setting', setting => setting.name],
+      ['Value', Value],
+      ['Source', setting => (setting.isDefault ? 'default' : 'this group')],
+    ]} />
+  <//>`;
