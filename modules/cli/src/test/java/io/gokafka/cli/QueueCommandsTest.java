@@ -117,7 +117,7 @@ final class QueueCommandsTest {
                 "--queue w --partition 0",
                 "--queue w --isolation read_committed",
                 "--queue w --from 7",
-"--queue w --search a",
+                "--queue w --search a",
                 "--ack reject")) {
             Shell.Result result = Shell.alone().run(("consume --topic jobs " + flags).split(" ", -1));
             assertEquals(2, result.code(), flags);

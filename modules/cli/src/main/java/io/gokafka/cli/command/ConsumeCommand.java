@@ -109,7 +109,11 @@ final class ConsumeCommand implements Command {
             if (queue.isSet()) {
                 new QueueReading(invocation, client, sink, queue, target.topic()).run(start, follow);
             } else {
-                read(invocation, client, sink, new Reading.Plan(target, start, group != null, follow, isolation, ranges, wanted));
+                read(
+                        invocation,
+                        client,
+                        sink,
+                        new Reading.Plan(target, start, group != null, follow, isolation, ranges, wanted));
             }
             tellIfNothing(invocation.terminal(), sink);
         } finally {

@@ -12,7 +12,6 @@ import io.gokafka.api.request.MeasureQueues.Measure;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.ShareState.Key;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
 import io.gokafka.api.storage.LogSlice;
@@ -53,7 +52,7 @@ final class QueueMeter {
     /** The figures of the states whose topics exist. Waits for up to two seconds for the leaders. */
     List<QueueFigures> figures(List<ShareState> states) throws InterruptedException {
         ClusterImage image = services.image();
-        Map<Key, String> topics = new HashMap<>();
+        Map<ShareState.Key, String> topics = new HashMap<>();
         Map<BrokerId, List<ShareState>> byLeader = new LinkedHashMap<>();
         for (ShareState state : states) {
             image.topic(state.key().topicId()).ifPresent(topic -> {
@@ -65,7 +64,7 @@ final class QueueMeter {
                                 .add(state));
             });
         }
-        Map<Key, Measure> measures = new ConcurrentHashMap<>();
+        Map<ShareState.Key, Measure> measures = new ConcurrentHashMap<>();
         List<Thread> asking = new ArrayList<>();
         byLeader.forEach((leader, led) -> {
             for (int from = 0; from < led.size(); from += MOST_QUEUES_A_REQUEST) {
@@ -86,7 +85,7 @@ final class QueueMeter {
         return figures;
     }
 
-    private void ask(BrokerId leader, List<ShareState> states, Map<Key, Measure> into) {
+    private void ask(BrokerId leader, List<ShareState> states, Map<ShareState.Key, Measure> into) {
         List<MeasureQueues.Queue> wanted = states.stream()
                 .map(state -> new MeasureQueues.Queue(
                         state.key(), state.epoch(), state.startOffset(), deadPending(state) > 0))
@@ -144,7 +143,7 @@ final class QueueMeter {
     }
 
     private Measure measure(MeasureQueues.Queue wanted) {
-        Key key = wanted.key();
+        ShareState.Key key = wanted.key();
         try {
             HostedPartition partition = services.led(key.topicId(), key.partition());
             PartitionReader reader = partition.reader();
