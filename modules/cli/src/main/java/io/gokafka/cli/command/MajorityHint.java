@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.cli.contact.Contact;
 import io.gokafka.cli.contact.Search;
 import io.gokafka.client.ClientConfig;
@@ -44,6 +45,11 @@ public final class MajorityHint implements Connector {
     @Override
     public Contact awaitBroker(Search search) throws InterruptedException {
         return connector.awaitBroker(search);
+    }
+
+    @Override
+    public SchemaFormats schemaFormats() {
+        return connector.schemaFormats();
     }
 
     /** What to add to the message of a timeout. Asks the cluster for 2 s at most. */

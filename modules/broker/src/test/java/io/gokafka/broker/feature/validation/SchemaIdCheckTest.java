@@ -1,0 +1,178 @@
+package io.gokafka.broker.feature.validation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.record.Compression;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatchBuilder;
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.schema.WireFormat;
+import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.broker.feature.contract.SchemaDirectory;
+import io.gokafka.broker.topic.SchemaDemands;
+import io.gokafka.broker.topic.SchemaDemands.Demand;
+import io.gokafka.broker.topic.SchemaDemands.Strategy;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class SchemaIdCheckTest {
+    private static final Demand OFF = new Demand(false, Strategy.TOPIC_NAME);
+    private static final SchemaDefinition ORDER = new SchemaDefinition(
+            "AVRO", "{\"type\":\"record\",\"name\":\"Order\",\"namespace\":\"shop\",\"fields\":[]}");
+    private static final byte[] TOMBSTONE = "no value".getBytes(UTF_8);
+    private static final byte[] TEXT = "plain text".getBytes(UTF_8);
+
+    private final Map<Integer, DescribeSchema.Result> local = new HashMap<>();
+    private final Map<Integer, DescribeSchema.Result> ofLeader = new HashMap<>();
+    private boolean hasLeader = true;
+    private SchemaDemands demands = values(Strategy.TOPIC_NAME);
+
+    private final SchemaDirectory registry = new SchemaDirectory() {
+        @Override
+        public Optional<DescribeSchema.Result> known(int id) {
+            return Optional.ofNullable(local.get(id));
+        }
+
+        @Override
+        public Optional<DescribeSchema.Result> find(int id) {
+            return known(id).or(() -> confirm(id));
+        }
+
+        @Override
+        public Optional<DescribeSchema.Result> confirm(int id) {
+            if (!hasLeader) {
+                throw new RequestException(ErrorCode.NO_LEADER, "no leader");
+            }
+            return Optional.ofNullable(ofLeader.get(id));
+        }
+    };
+    private final SchemaIdCheck check = new SchemaIdCheck(registry, new RecordNames(SchemaFormats.onClassPath()));
+
+    @Test
+    void knownIdsAndTombstonesNeedNoLeaderButAnUnknownIdIsRetried() {
+        local.put(1, schema(1, ORDER, "orders-value", false));
+        hasLeader = false;
+        check(batch(framed(1), TOMBSTONE));
+        Failure failure = refusal(batch(framed(1), framed(2)));
+        assertEquals(ErrorCode.OVERLOADED, failure.code());
+        assertEquals(List.of(), failure.records());
+    }
+
+    @Test
+    void theLeaderDecidesWhatThisBrokerWouldRefuse() {
+        local.put(1, schema(1, ORDER, "other-value", false));
+        ofLeader.put(1, schema(1, ORDER, "orders-value", false));
+        check(batch(framed(1)));
+    }
+
+    @Test
+    void recordsWithoutAnIdAreNamedAlsoInACompressedBatch() {
+        hasLeader = false;
+        RecordBatch batch = batch(framed(1), TEXT, TOMBSTONE, new byte[0]);
+        assertRefused(
+                TestBatches.compressed(batch, Compression.GZIP), "the value of records 1, 3 of a batch of 4", 1, 3);
+    }
+
+    @Test
+    void anIdMustBeALiveVersionOfTheTopicsSubject() {
+        ofLeader.put(1, schema(1, ORDER, "orders-value", false));
+        ofLeader.put(2, schema(2, ORDER, "orders-key", false));
+        ofLeader.put(3, schema(3, ORDER, "orders-value", true));
+        assertRefused(batch(framed(1), framed(2)), "schema id 2 is no version of subject 'orders-value'", 1);
+        assertRefused(batch(framed(3), framed(1)), "schema id 3 is no version", 0);
+        assertRefused(batch(framed(4)), "has no schema id 4", 0);
+    }
+
+    @Test
+    void keysAreCheckedOnTheirOwn() {
+        demands = new SchemaDemands(new Demand(true, Strategy.TOPIC_NAME), OFF);
+        local.put(2, schema(2, ORDER, "orders-key", false));
+        check(RecordBatchBuilder.single(0, framed(2), TEXT, List.of()));
+        check(RecordBatchBuilder.single(0, null, TEXT, List.of()));
+        assertRefused(RecordBatchBuilder.single(0, TEXT, framed(2), List.of()), "confluent.key.schema.validation", 0);
+    }
+
+    @Test
+    void recordNamesAreAvrosFullNameAndJsonSchemasTitle() {
+        ofLeader.put(1, schema(1, ORDER, "shop.Order", false));
+        ofLeader.put(2, schema(2, new SchemaDefinition("JSON", "{\"title\":\"Refund\"}"), "orders-Refund", false));
+        ofLeader.put(3, schema(3, new SchemaDefinition("AVRO", "\"string\""), "string", false));
+        demands = values(Strategy.RECORD_NAME);
+        check(batch(framed(1)));
+        assertRefused(batch(framed(2)), "subject 'Refund'", 0);
+        assertRefused(batch(framed(3)), "has no such name", 0);
+        demands = values(Strategy.TOPIC_RECORD_NAME);
+        check(batch(framed(2)));
+        assertRefused(batch(framed(1)), "subject 'orders-shop.Order'", 0);
+    }
+
+    @Test
+    void aProtobufRecordIsNamedByItsMessage() {
+        String text =
+                "syntax = \"proto2\"; package shop; message A {} message B { message C { optional int32 n = 1; } }";
+        ofLeader.put(1, schema(1, new SchemaDefinition("PROTOBUF", text), "shop.B.C", false));
+        demands = values(Strategy.RECORD_NAME);
+        byte[] nested = WireFormat.frame(1, new byte[] {4, 2, 0, 8, 1});
+        check(batch(nested));
+        assertRefused(batch(nested, WireFormat.frame(1, new byte[] {0})), "subject 'shop.A'", 1);
+        assertRefused(batch(WireFormat.frame(1, new byte[] {2, 18})), "has no such name", 0);
+        assertRefused(batch(framed(1)), "has no such name", 0);
+    }
+
+    @Test
+    void aBatchCannotAskTheRegistryWithoutEnd() {
+        byte[][] values = new byte[UsedSchemas.MOST + 1][];
+        Arrays.setAll(values, i -> framed(i + 1));
+        assertRefused(batch(values), "more than 1000 schemas");
+    }
+
+    private static SchemaDemands values(Strategy strategy) {
+        return new SchemaDemands(OFF, new Demand(true, strategy));
+    }
+
+    private static DescribeSchema.Result schema(int id, SchemaDefinition schema, String subject, boolean deleted) {
+        return new DescribeSchema.Result(
+                id, schema, List.of(), List.of(new SchemaVersion(subject, 1, id, schema.type(), deleted, 0)));
+    }
+
+    private static byte[] framed(int id) {
+        return WireFormat.frame(id, new byte[0]);
+    }
+
+    private static RecordBatch batch(byte[]... values) {
+        RecordBatchBuilder builder = new RecordBatchBuilder(64);
+        for (byte[] value : values) {
+            builder.append(0, TEXT, Arrays.equals(value, TOMBSTONE) ? null : value, List.of());
+        }
+        return builder.build();
+    }
+
+    private void check(RecordBatch batch) {
+        check.check("orders", demands, batch, Duration.ofMinutes(1));
+    }
+
+    private Failure refusal(RecordBatch batch) {
+        return assertThrows(RequestException.class, () -> check(batch)).failure();
+    }
+
+    private void assertRefused(RecordBatch batch, String words, Integer... records) {
+        Failure failure = refusal(batch);
+        assertEquals(ErrorCode.INVALID_RECORD, failure.code());
+        assertTrue(failure.message().contains(words), failure.message());
+        assertEquals(List.of(records), failure.records());
+    }
+}

@@ -1,0 +1,171 @@
+package io.gokafka.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.gokafka.api.request.AlterSchemaMode;
+import io.gokafka.api.request.CheckSchema;
+import io.gokafka.api.request.CompatibilityLevel;
+import io.gokafka.api.request.DescribeSchemaSettings;
+import io.gokafka.api.request.ListSchemas;
+import io.gokafka.api.request.RegisterSchema;
+import io.gokafka.api.request.SchemaConflict;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMode;
+import io.gokafka.api.request.SchemaSettings;
+import io.gokafka.api.request.SchemaVersion;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code gokafka schemas} asks and tells. SchemaToolsIT runs the commands with real registries. */
+@Timeout(60)
+class SchemaCommandsTest {
+    /** The subject "a" references the subject "z", which is listed later. */
+    private static final Map<String, String> SOURCE = Map.of(
+            "/subjects", "[\"a\",\"z\",\":.other:a\"]",
+            "/subjects/a/versions", "[3]",
+            "/subjects/z/versions", "[1]",
+            "/subjects/a/versions/3",
+                    "{\"id\":20,\"schema\":\"\\\"Z\\\"\",\"references\":[{\"name\":\"Z\",\"subject\":\"z\",\"version\":1}]}",
+            "/subjects/z/versions/1", "{\"id\":10,\"schema\":\"{}\",\"ruleSet\":{}}");
+
+    @TempDir
+    private Path folder;
+
+    private final List<ListSchemas.Entry> here = new ArrayList<>();
+    private final FakeCluster cluster = new FakeCluster()
+            .answering(ListSchemas.class, _ -> new ListSchemas.Result(here, Optional.empty()))
+            .answering(AlterSchemaMode.class, _ -> new AlterSchemaMode.Result(SchemaSettings.NONE))
+            .answering(
+                    DescribeSchemaSettings.class,
+                    _ -> new DescribeSchemaSettings.Result(
+                            SchemaSettings.NONE, CompatibilityLevel.BACKWARD, false, SchemaMode.READWRITE))
+            .answering(
+                    RegisterSchema.class,
+                    request -> new RegisterSchema.Result(version(request.subject(), 1), request.schema(), true));
+
+    @Test
+    void aCheckTellsItsOutcomeByTheExitCode() {
+        SchemaConflict conflict = new SchemaConflict(2, true, "count", "NO_DEFAULT", "it has no default", "add one");
+        cluster.answering(
+                CheckSchema.class, _ -> new CheckSchema.Result(CompatibilityLevel.BACKWARD, List.of(conflict)));
+
+        Shell.Result result = new Shell(cluster).input("{\"type\":\"record\"}").run("schemas", "check", "s", "-");
+
+        assertEquals(
+                "the schema is not compatible with s at level BACKWARD\n- " + conflict.explanation() + "\n",
+                result.out());
+        assertEquals(1, result.code());
+        assertEquals(
+                2,
+                new Shell(cluster).run("schemas", "check", "s", "absent.avsc").code());
+        assertEquals(
+                3,
+                new Shell(cluster.down())
+                        .input("{\"type\":\"record\"}")
+                        .run("schemas", "check", "s", "-", "--timeout", "200ms")
+                        .code());
+    }
+
+    @Test
+    void theFormatIsToldByTheFilesNameOrContent() throws IOException {
+        Map<String, String> types = Map.of(
+                "{\"type\":\"record\"}", "AVRO", "{\"type\":\"string\"}", "JSON", "syntax = \"proto3\";", "PROTOBUF");
+        for (Map.Entry<String, String> each : types.entrySet()) {
+            Path file = Files.writeString(folder.resolve("schema.json"), "\uFEFF" + each.getKey());
+            new Shell(cluster).run("schemas", "register", "s", file.toString(), "--reference", "m=a@b@2");
+            assertEquals(
+                    new SchemaDefinition(
+                            each.getValue(), each.getKey(), List.of(new SchemaDefinition.Reference("m", "a@b", 2))),
+                    cluster.asked(RegisterSchema.class).getLast().schema());
+        }
+        assertEquals(
+                2,
+                new Shell(cluster)
+                        .input("\"string\"")
+                        .run("schemas", "register", "s", "-")
+                        .code());
+    }
+
+    @Test
+    void anImportLogsInAndRegistersReferencesFirstWithTheirIds() throws IOException {
+        Shell.Result result = importWith("schema.registry.basic.auth.user.info=ann:secret");
+
+        assertEquals(0, result.code(), result.err());
+        assertEquals(
+                List.of("z 10 1", "a 20 3"),
+                cluster.asked(RegisterSchema.class).stream()
+                        .map(request -> request.subject() + " " + request.id() + " " + request.version())
+                        .toList());
+        assertEquals(
+                List.of("z IMPORT", "a IMPORT", "a -", "z -"),
+                cluster.asked(AlterSchemaMode.class).stream()
+                        .map(request -> request.subject() + " "
+                                + request.mode().map(SchemaMode::name).orElse("-"))
+                        .toList());
+        assertTrue(result.out().contains("1 subject in other contexts"), result.out());
+        assertTrue(result.out().contains("rule sets and the metadata of 1 version"), result.out());
+    }
+
+    @Test
+    void aVersionWhoseReferenceMeansAnotherSchemaHereIsNotImported() throws IOException {
+        here.add(new ListSchemas.Entry(version("z", 1), new SchemaDefinition("AVRO", "\"int\"")));
+
+        Shell.Result result = importWith("basic.auth.user.info=ann:secret");
+
+        assertEquals(1, result.code());
+        assertTrue(result.out().contains("z@1 (id 10): this version has id 1 here"), result.out());
+        assertTrue(result.out().contains("a@3 (id 20): it references z@1, which is not imported"), result.out());
+        assertEquals(List.of(), cluster.asked(RegisterSchema.class));
+    }
+
+    @Test
+    void aRefusedLoginIsExplainedAndNoPasswordIsShown() throws IOException {
+        Shell.Result refused = importWith("basic.auth.user.info=ann:wrong");
+        assertEquals(1, refused.code());
+        assertTrue(refused.err().contains("status 401") && refused.err().contains("--source-config"), refused.err());
+
+        Shell.Result inUrl = new Shell(cluster).run("schemas", "import", "--from", "http://ann:secret@127.0.0.1:1");
+        assertEquals(2, inUrl.code());
+        assertFalse(inUrl.err().contains("secret"), inUrl.err());
+    }
+
+    private Shell.Result importWith(String login) throws IOException {
+        HttpServer source = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        source.createContext("/", exchange -> {
+            try (exchange) {
+                boolean isAnn = "Basic YW5uOnNlY3JldA=="
+                        .equals(exchange.getRequestHeaders().getFirst("Authorization"));
+                String path = exchange.getRequestURI().getPath();
+                int status = SOURCE.containsKey(path) ? 200 : 404;
+                byte[] body = (isAnn ? SOURCE.getOrDefault(path, "{}") : "{}").getBytes(UTF_8);
+                exchange.sendResponseHeaders(isAnn ? status : 401, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        });
+        source.start();
+        try {
+            Path file = Files.writeString(folder.resolve("registry.properties"), login);
+            String url = "http://127.0.0.1:" + source.getAddress().getPort() + "/";
+            return new Shell(cluster).run("schemas", "import", "--from", url, "--source-config", file.toString());
+        } finally {
+            source.stop(0);
+        }
+    }
+
+    private static SchemaVersion version(String subject, int id) {
+        return new SchemaVersion(subject, 1, id, "AVRO", false, 0);
+    }
+}
