@@ -19,6 +19,6 @@ ENV PATH=/usr/local/bin:/usr/bin:/opt/gokafka/bin
 VOLUME /var/lib/gokafka
 WORKDIR /var/lib/gokafka
 USER 65534:65534
-EXPOSE 9092 8080
+EXPOSE 9092 8080 8081
 ENTRYPOINT ["gokafka"]
 CMD ["server"]

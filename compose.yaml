@@ -3,6 +3,7 @@
 #   clients on this machine     localhost:9092, localhost:9093, localhost:9094
 #   clients in this network     node1:9092, node2:9092, node3:9092
 #   the console                 http://localhost:8080/
+#   the schema registry         http://localhost:18081, in this network http://node1:8081
 #
 # The brokers have no TLS and no logins, so their ports are published on loopback only. See docs/containers.md.
 name: gokafka
@@ -37,7 +38,7 @@ services:
     environment:
       <<: *environment
       GOKAFKA_GRPC_ADVERTISED_LISTENERS: host://127.0.0.1:9092
-    ports: ["127.0.0.1:9092:9094", "127.0.0.1:8080:8080"]
+    ports: ["127.0.0.1:9092:9094", "127.0.0.1:8080:8080", "127.0.0.1:18081:8081"]
     volumes: ["node1:/var/lib/gokafka"]
 
   node2:
@@ -46,7 +47,7 @@ services:
     environment:
       <<: *environment
       GOKAFKA_GRPC_ADVERTISED_LISTENERS: host://127.0.0.1:9093
-    ports: ["127.0.0.1:9093:9094", "127.0.0.1:8081:8080"]
+    ports: ["127.0.0.1:9093:9094", "127.0.0.1:8081:8080", "127.0.0.1:18082:8081"]
     volumes: ["node2:/var/lib/gokafka"]
 
   node3:
@@ -55,7 +56,7 @@ services:
     environment:
       <<: *environment
       GOKAFKA_GRPC_ADVERTISED_LISTENERS: host://127.0.0.1:9094
-    ports: ["127.0.0.1:9094:9094", "127.0.0.1:8082:8080"]
+    ports: ["127.0.0.1:9094:9094", "127.0.0.1:8082:8080", "127.0.0.1:18083:8081"]
     volumes: ["node3:/var/lib/gokafka"]
 
 volumes:

@@ -37,6 +37,7 @@ spec:
     - {name: clients, port: 9092, appProtocol: tcp}
     - {name: raft, port: 19092, appProtocol: tcp}
     - {name: http, port: 8080}
+    - {name: registry, port: 8081}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -90,6 +91,7 @@ spec:
             - "--set=join-addr=gokafka-0.gokafka.$(POD_NAMESPACE).svc.cluster.local:9092,gokafka-1.gokafka.$(POD_NAMESPACE).svc.cluster.local:9092,gokafka-2.gokafka.$(POD_NAMESPACE).svc.cluster.local:9092"
             - "--set=raft-addr=0.0.0.0:19092"
             - "--set=raft-advertised-addr=$(POD_NAME).gokafka.$(POD_NAMESPACE).svc.cluster.local:19092"
+            - "--set=registry-addr=0.0.0.0:8081"
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -104,6 +106,7 @@ spec:
             - {name: clients, containerPort: 9092}
             - {name: raft, containerPort: 19092}
             - {name: http, containerPort: 8080}
+            - {name: registry, containerPort: 8081}
           startupProbe:
             httpGet: {path: /health/live, port: http}
             periodSeconds: 2

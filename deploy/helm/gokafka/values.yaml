@@ -45,6 +45,10 @@ tls:
   # A cert-manager issuer, such as {name: gokafka-ca, kind: Issuer}. The chart then orders the certificate.
   issuerRef: {}
 
+# The schema registry's REST API, at port 8081 of the Service. Commands and the console use the registry without it.
+schemaRegistry:
+  enabled: true
+
 # A Service for each broker, for clients outside of Kubernetes.
 external:
   enabled: false

@@ -51,7 +51,7 @@ add_layer "gokafka $version" ./opt
 umoci config --image "$layout:image" --no-history --created "$created" --os linux --architecture $arch \
   --config.user 65534:65534 --config.env PATH=/usr/local/bin:/usr/bin:/opt/gokafka/bin \
   --config.workingdir /var/lib/gokafka --config.volume /var/lib/gokafka \
-  --config.exposedports 9092/tcp --config.exposedports 8080/tcp \
+  --config.exposedports 9092/tcp --config.exposedports 8080/tcp --config.exposedports 8081/tcp \
   --config.entrypoint gokafka --config.cmd server \
   --config.label org.opencontainers.image.title=gokafka --config.label org.opencontainers.image.version="$version"
 umoci gc --layout "$layout"

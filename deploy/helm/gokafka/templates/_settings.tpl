@@ -16,6 +16,9 @@ raft-addr: 0.0.0.0:19092
 raft-advertised-addr: {{ $host }}:19092
 http-addr: 0.0.0.0:8080
 http-advertised-addr: {{ $host }}:8080
+{{- if (.Values.schemaRegistry).enabled }}
+registry-addr: 0.0.0.0:8081
+{{- end }}
 {{- if eq .Values.racks.source "pod" }}
 broker-rack: $(RACK)
 {{- end }}

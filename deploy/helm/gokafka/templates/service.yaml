@@ -15,6 +15,9 @@ spec:
     - {name: clients, port: 9092, appProtocol: tcp}
     - {name: raft, port: 19092, appProtocol: tcp}
     - {name: http, port: 8080}
+    {{- if (.Values.schemaRegistry).enabled }}
+    - {name: registry, port: 8081}
+    {{- end }}
     {{- if .Values.tls.secretName }}
     - {name: kafka-tls, port: 29092, appProtocol: tcp}
     {{- end }}

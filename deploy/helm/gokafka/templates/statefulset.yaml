@@ -68,6 +68,9 @@ spec:
             - {name: clients, containerPort: 9092}
             - {name: raft, containerPort: 19092}
             - {name: http, containerPort: 8080}
+            {{- if (.Values.schemaRegistry).enabled }}
+            - {name: registry, containerPort: 8081}
+            {{- end }}
             {{- if .Values.tls.secretName }}
             - {name: kafka-tls, containerPort: 29092}
             {{- end }}

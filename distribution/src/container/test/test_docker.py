@@ -45,13 +45,14 @@ class OneBroker(MachineTest):
         self.assertEqual(128 + signal.SIGTERM, first.stop())
 
         second = Container(machine, "8c5d0e6f1a2b", first.volume, env={"GOKAFKA_GRPC_ADVERTISED_ADDR": "localhost:19092"})
-        machine.publish({9092: None, 19092: (second, 9092), 8080: (second, 8080)})
+        machine.publish({9092: None, 19092: (second, 9092), 8080: (second, 8080), 8081: (second, 8081)})
         machine.register(second.await_probe(), second.hostname, "gokafka")
         self.assertEqual("größe\n", machine.on_host("kcat", "-b", "localhost:19092", "-C", "-t", "greetings", "-eq"))
         self.assert_serves(machine.on_host, machine.gokafka, "localhost:19092", "outside")
         self.assert_serves(machine.in_network, lambda *a, **k: second.exec("gokafka", *a, **k), "gokafka:9093", "inside")
         machine.gokafka("status", "-b", "localhost:19092")
         self.assertIn("greetings", machine.on_host("curl", "-fs", "--noproxy", "*", "http://localhost:8080/api/v1/topics"))
+        self.assertIn("PROTOBUF", machine.on_host("curl", "-fs", "--noproxy", "*", "http://localhost:8081/schemas/types"))
 
     def test_native_libraries_load_on_the_read_only_root(self):
         machine = self.machine
@@ -96,6 +97,8 @@ class Compose(MachineTest):
             node.await_probe().exec(*service["healthcheck"]["test"][1:])
         self.assert_serves(machine.on_host, machine.gokafka, "localhost:9092", "outside")
         self.assert_serves(machine.in_network, lambda *a, **k: nodes[1].exec("gokafka", *a, **k), "node1:9092", "inside")
+        for place, url in [(machine.on_host, "http://localhost:18081"), (machine.in_network, "http://node2:8081")]:
+            self.assertIn("BACKWARD", place("curl", "-fs", "--noproxy", "*", f"{url}/config"))
 
         nodes[0].stop(signal.SIGKILL)
         machine.gokafka("produce", "--topic", "outside", "-b", "localhost:9093", stdin="later\n")

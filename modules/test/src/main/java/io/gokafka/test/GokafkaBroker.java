@@ -85,6 +85,11 @@ public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
         return String.join(",", cluster.call("grpc"));
     }
 
+    /** The {@code schema.registry.url} of Kafka's serialisers: all brokers, separated by commas. A restart does not change the URLs. */
+    public String schemaRegistryUrl() {
+        return String.join(",", cluster.call("registry"));
+    }
+
     /** The web console of a broker. The paths {@code /metrics} and {@code /health/ready} are on the same port. */
     public URI console(int broker) {
         return URI.create("http://" + cluster.httpAddresses().get(checked(broker) - 1) + "/");

@@ -10,6 +10,8 @@ import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -41,6 +43,19 @@ final class SingleBrokerIT {
         }
 
         assertEquals(codecs, Clients.read(BROKER, "compacted", codecs.size()));
+    }
+
+    @Test
+    void hasASchemaRegistry() throws Exception {
+        URI versions = URI.create(BROKER.schemaRegistryUrl() + "/subjects/s/versions");
+        HttpURLConnection post = (HttpURLConnection) versions.toURL().openConnection();
+        post.setRequestProperty("Content-Type", "application/json");
+        post.setRequestProperty("Connection", "close");
+        post.setDoOutput(true);
+        post.getOutputStream().write("{\"schema\": \"\\\"string\\\"\"}".getBytes(StandardCharsets.UTF_8));
+
+        assertEquals(200, post.getResponseCode());
+        post.disconnect();
     }
 
     @Test

@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 /** Starts brokers on this machine that are one cluster, and again the same cluster when their data is there. */
 final class ClusterCommand implements Command {
     private static final int MOST = 9;
+    private static final int HTTP_PORT = 8080;
+
+    /** Confluent's 8081 is the second broker's HTTP port. */
+    private static final int REGISTRY_PORT = 18_081;
 
     @Parameter(names = "--brokers", order = 1, placeholder = "N", description = "How many, 1 to 9 (default 3)")
     private int brokers = 3;
@@ -67,7 +71,14 @@ final class ClusterCommand implements Command {
             order = 6,
             placeholder = "PORT",
             description = "The first broker's port for the console, metrics and health (default 8080)")
-    private int httpPort = 8080;
+    private int httpPort = HTTP_PORT;
+
+    @Parameter(
+            names = "--registry-port",
+            order = 6,
+            placeholder = "PORT",
+            description = "The first broker's port for the schema registry; 0 for none (default 18081, or a free one)")
+    private @Nullable Integer registryPort;
 
     @Parameter(names = "--config", order = 7, placeholder = "FILE", description = "Configuration file of every broker")
     private @Nullable Path config;
@@ -84,7 +95,7 @@ final class ClusterCommand implements Command {
         invocation.plain().end();
         config = config == null ? trialConfig() : config;
         Settings common = common(invocation.terminal());
-        List<Node> nodes = nodes(common.get(PluginKeys.TRANSPORTS).contains("kafka"));
+        List<Node> nodes = withRegistry(nodes(common.get(PluginKeys.TRANSPORTS).contains("kafka")), common);
         Path launcher = Launcher.find();
         Ports.check(nodes);
         LocalCluster cluster = new LocalCluster(
@@ -96,7 +107,8 @@ final class ClusterCommand implements Command {
         try {
             cluster.start();
             boolean isSafe = brokers > 2 && common.get(TopicKeys.DEFAULT_REPLICATION_FACTOR) > 2;
-            tell(invocation.out(), launcher, nodes, cluster.pids(), isSafe);
+            String scheme = common.get(SecurityKeys.MODE) == SecurityMode.REQUIRED ? "https://" : "http://";
+            tell(invocation.out(), launcher, nodes, cluster.pids(), isSafe, scheme);
             cluster.awaitEnd();
         } finally {
             cluster.stop();
@@ -140,6 +152,21 @@ final class ClusterCommand implements Command {
                 .toList();
     }
 
+    /** A port that the user has named must be free. The default gives way, as the command worked without the port in earlier versions. */
+    private List<Node> withRegistry(List<Node> nodes, Settings common) {
+        if (registryPort == null) {
+            // Clusters with different HTTP ports begin their search at different ports, as they may start at the same
+            // time.
+            int wanted = REGISTRY_PORT + Math.floorMod(httpPort - HTTP_PORT, 1000);
+            return common.values().containsKey("registry-addr") ? nodes : Ports.withFreeRegistry(nodes, wanted);
+        }
+        if (registryPort == 0) {
+            return nodes;
+        }
+        checkPort("--registry-port", registryPort, 65_535 - brokers + 1);
+        return Ports.withRegistry(nodes, registryPort);
+    }
+
     private static void checkPort(String flag, int port, int highest) {
         if (port < 1 || port > highest) {
             throw CliException.usage(flag + ": " + port + " is out of range; allowed are 1 to " + highest);
@@ -162,8 +189,10 @@ final class ClusterCommand implements Command {
         return arguments;
     }
 
-    private static void tell(Output out, Path launcher, List<Node> nodes, List<Long> pids, boolean isSafe) {
-        Table table = Table.of("BROKER", "CLIENTS", "KAFKA CLIENTS", "BROKERS", "HEALTH", "PID", "DATA");
+    private static void tell(
+            Output out, Path launcher, List<Node> nodes, List<Long> pids, boolean isSafe, String scheme) {
+        Table table =
+                Table.of("BROKER", "CLIENTS", "KAFKA CLIENTS", "BROKERS", "HEALTH", "PID", "DATA", "SCHEMA REGISTRY");
         IntStream.range(0, nodes.size())
                 .forEach(i -> table.row(
                         nodes.get(i).id(),
@@ -172,7 +201,8 @@ final class ClusterCommand implements Command {
                         nodes.get(i).raft(),
                         "http://" + nodes.get(i).http() + "/health/ready",
                         pids.get(i),
-                        nodes.get(i).dataDirectory()));
+                        nodes.get(i).dataDirectory(),
+                        nodes.get(i).registry().map(address -> scheme + address).orElse("-")));
         String gokafka = shown(launcher);
         String first = "localhost:" + nodes.getFirst().grpc().port();
         out.text("\nA cluster of " + nodes.size() + (nodes.size() == 1 ? " broker" : " brokers") + " is ready:\n\n"

@@ -81,6 +81,10 @@ final class TestCluster {
                 .toList();
     }
 
+    synchronized List<String> registryUrls() {
+        return nodes.stream().map(TestNode::registryUrl).toList();
+    }
+
     synchronized List<String> openGrpc() {
         return nodes.stream().map(node -> node.openGrpc().toString()).toList();
     }

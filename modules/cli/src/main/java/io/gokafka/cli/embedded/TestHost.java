@@ -76,6 +76,9 @@ public final class TestHost implements UnaryOperator<List<String>> {
             case "grpc" -> {
                 return cluster.openGrpc();
             }
+            case "registry" -> {
+                return cluster.registryUrls();
+            }
             case "log" -> {
                 return cluster.log().lines();
             }

@@ -1,6 +1,7 @@
 package io.gokafka.cli.embedded;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Request;
@@ -93,7 +94,7 @@ final class TestNode implements AutoCloseable {
     void prepare(boolean isAlone, Optional<TestNode> member) throws IOException {
         boolean testChoseGrpc =
                 Stream.of("grpc-addr", "grpc-advertised-addr", "grpc-listeners").anyMatch(settings::containsKey);
-        for (String key : List.of("raft-addr", "grpc-addr", "kafka-addr", "http-addr")) {
+        for (String key : List.of("raft-addr", "grpc-addr", "kafka-addr", "http-addr", "registry-addr")) {
             if (!settings.containsKey(key)) {
                 ports.add(new ReservedPort());
                 settings.put(key, ports.getLast().address().toString());
@@ -152,6 +153,11 @@ final class TestNode implements AutoCloseable {
 
     boolean connectsByTls() {
         return List.of("preferred", "required").contains(settings.getOrDefault("security", "off"));
+    }
+
+    String registryUrl() {
+        return (settings.getOrDefault("security", "off").equals("required") ? "https://" : "http://")
+                + address(BrokerInfo.REGISTRY);
     }
 
     HostPort address(String listener) {

@@ -16,9 +16,26 @@ import java.util.Optional;
  * @param raft where other brokers connect
  * @param http where its health can be asked
  * @param dataDirectory where it keeps its data
+ * @param registry where its schema registry answers, if anywhere
  */
 public record Node(
-        String id, HostPort grpc, Optional<HostPort> kafka, HostPort raft, HostPort http, Path dataDirectory) {
+        String id,
+        HostPort grpc,
+        Optional<HostPort> kafka,
+        HostPort raft,
+        HostPort http,
+        Path dataDirectory,
+        Optional<HostPort> registry) {
+    /** A broker without a port for the schema registry. */
+    public Node(String id, HostPort grpc, Optional<HostPort> kafka, HostPort raft, HostPort http, Path dataDirectory) {
+        this(id, grpc, kafka, raft, http, dataDirectory, Optional.empty());
+    }
+
+    /** The same broker with the schema registry at this port of its HTTP host. */
+    Node withRegistry(int port) {
+        return new Node(id, grpc, kafka, raft, http, dataDirectory, Optional.of(new HostPort(http.host(), port)));
+    }
+
     /** Whether it is a member already. */
     boolean isMember() {
         return Broker.isMember(dataDirectory);
@@ -39,6 +56,7 @@ public record Node(
                 "--data-dir",
                 dataDirectory.toString()));
         kafka.ifPresent(address -> arguments.addAll(List.of("--kafka-addr", address.toString())));
+        registry.ifPresent(address -> arguments.addAll(List.of("--set", "registry-addr=" + address)));
         arguments.addAll(further);
         return arguments;
     }

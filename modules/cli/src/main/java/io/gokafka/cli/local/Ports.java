@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /** Looks whether the ports of a cluster on this machine are free, before any broker is started. */
 public final class Ports {
     private static final int STEP = 100;
+    private static final int MOST_STEPS = 50;
 
     private Ports() {}
 
@@ -37,9 +38,34 @@ public final class Ports {
         }
     }
 
+    /** The brokers with ports for the schema registry, from this port on. */
+    public static List<Node> withRegistry(List<Node> nodes, int firstPort) {
+        return IntStream.range(0, nodes.size())
+                .mapToObj(i -> nodes.get(i).withRegistry(firstPort + i))
+                .toList();
+    }
+
+    /**
+     * The brokers with the first ports for the schema registry that are free, from this port on in steps of 100. Without such ports, the
+     * brokers as they are: a cluster is of use without the registry's port.
+     */
+    public static List<Node> withFreeRegistry(List<Node> nodes, int wanted) {
+        List<HostPort> others =
+                nodes.stream().flatMap(node -> addresses(node).stream()).toList();
+        return IntStream.range(0, MOST_STEPS)
+                .map(i -> wanted + i * STEP)
+                .filter(port -> port + nodes.size() - 1 <= 65_535)
+                .mapToObj(port -> withRegistry(nodes, port))
+                .filter(candidates -> candidates.stream()
+                        .flatMap(node -> node.registry().stream())
+                        .allMatch(address -> !others.contains(address) && isFree(address)))
+                .findFirst()
+                .orElse(nodes);
+    }
+
     /** Flags of ports that are free, if such are found nearby. */
     private static Stream<String> free(List<Node> nodes) {
-        return IntStream.rangeClosed(1, 50)
+        return IntStream.rangeClosed(1, MOST_STEPS)
                 .map(i -> i * STEP)
                 .filter(shift -> nodes.stream()
                         .flatMap(node -> addresses(node).stream())
@@ -55,12 +81,14 @@ public final class Ports {
         first.kafka().ifPresent(address -> flags.add("--kafka-port " + (address.port() + shift)));
         flags.add("--raft-port " + (first.raft().port() + shift));
         flags.add("--http-port " + (first.http().port() + shift));
+        first.registry().ifPresent(address -> flags.add("--registry-port " + (address.port() + shift)));
         return flags.stream().collect(Collectors.joining(" "));
     }
 
     private static List<HostPort> addresses(Node node) {
         List<HostPort> addresses = new ArrayList<>(List.of(node.grpc(), node.raft(), node.http()));
         node.kafka().ifPresent(address -> addresses.add(1, address));
+        node.registry().ifPresent(addresses::add);
         return addresses;
     }
 
