@@ -28,7 +28,13 @@ public final class Parsing {
         try {
             parsing.run();
         } catch (SchemaException.InvalidSchema e) {
-            throw new SchemaException.InvalidSchema("in the reference '" + Words.clip(name) + "': " + e.getMessage());
+            throw ofReference(name, e);
         }
+    }
+
+    /** The refusal of a schema because of a mistake in a reference. */
+    public static SchemaException.InvalidSchema ofReference(String name, SchemaException.InvalidSchema mistake) {
+        return new SchemaException.InvalidSchema(
+                "in the reference '" + Words.clip(name) + "': " + mistake.getMessage());
     }
 }

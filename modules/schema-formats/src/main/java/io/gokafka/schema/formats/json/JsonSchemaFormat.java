@@ -2,11 +2,12 @@ package io.gokafka.schema.formats.json;
 
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.ReferencedSchema;
-import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
+import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.schema.formats.common.Parsing;
 import java.util.List;
 
-/** The schema type {@code JSON}. */
+/** The schema type {@code JSON}: JSON Schema, from draft 4 to draft 2020-12. */
 public final class JsonSchemaFormat implements SchemaFormat {
     /** For {@link java.util.ServiceLoader}. */
     public JsonSchemaFormat() {}
@@ -18,6 +19,7 @@ public final class JsonSchemaFormat implements SchemaFormat {
 
     @Override
     public ParsedSchema parse(String text, List<ReferencedSchema> references) {
-        throw new SchemaException.UnknownFormat("this build cannot parse the schema type " + name());
+        SchemaLimits.checkSize(text, references);
+        return Parsing.guarded(() -> JsonSchema.parse(text, List.copyOf(references)));
     }
 }

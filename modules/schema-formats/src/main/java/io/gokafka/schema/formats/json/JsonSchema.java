@@ -1,0 +1,123 @@
+package io.gokafka.schema.formats.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gokafka.api.schema.Incompatibility;
+import io.gokafka.api.schema.ParsedSchema;
+import io.gokafka.api.schema.ReferencedSchema;
+import io.gokafka.api.schema.SchemaException;
+import io.gokafka.api.schema.SchemaFormat;
+import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.schema.formats.common.Digest;
+import io.gokafka.schema.formats.common.FieldPath;
+import io.gokafka.schema.formats.common.Findings;
+import io.gokafka.schema.formats.common.JsonReader;
+import io.gokafka.schema.formats.common.JsonWriter;
+import io.gokafka.schema.formats.common.Records;
+import io.gokafka.schema.formats.common.Words;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** A parsed JSON Schema. Its text is the source without spaces. A record's payload is JSON in UTF-8. */
+final class JsonSchema implements ParsedSchema {
+    private static final long MAX_STEPS_OF_A_RECORD = 10L * SchemaLimits.MAX_RECORD_VALUES;
+
+    private final String text;
+    private final Subschema root;
+
+    private JsonSchema(String text, Subschema root) {
+        this.text = text;
+        this.root = root;
+    }
+
+    static JsonSchema parse(String source, List<ReferencedSchema> references) {
+        JsonNode tree = JsonReader.schema(source);
+        String text = JsonWriter.compact(tree);
+        SchemaLimits.checkSize(text, references);
+        return new JsonSchema(text, Resolver.resolve(source, tree, references));
+    }
+
+    @Override
+    public String format() {
+        return SchemaFormat.JSON;
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public String displayText() {
+        return JsonWriter.indented(JsonReader.schema(text));
+    }
+
+    @Override
+    public String identity() {
+        return Digest.of(text);
+    }
+
+    @Override
+    public ParsedSchema normalized() {
+        return new JsonSchema(JsonWriter.sorted(JsonReader.schema(text)), root);
+    }
+
+    @Override
+    public List<Incompatibility> compareWith(ParsedSchema earlier, Direction direction) {
+        if (!(earlier instanceof JsonSchema other)) {
+            return List.of(Incompatibility.otherFormat(this, earlier));
+        }
+        return Findings.of(
+                direction,
+                findings -> new JsonComparison(findings)
+                        .compare(
+                                findings.either(root, other.root),
+                                Writes.of(findings.either(other.root, root)),
+                                FieldPath.ROOT.field("$")));
+    }
+
+    @Override
+    public byte[] encode(String json, Optional<String> message) {
+        Records.checkNoMessage(message, format());
+        byte[] payload = checked(json).getBytes(StandardCharsets.UTF_8);
+        Records.checkLength(payload.length);
+        return payload;
+    }
+
+    @Override
+    public Decoded decode(byte[] payload) {
+        Records.checkLength(payload.length);
+        return new Decoded(checked(Records.utf8(ByteBuffer.wrap(payload), FieldPath.ROOT)), Optional.empty());
+    }
+
+    /** The record without spaces. */
+    private String checked(String json) {
+        JsonNode value = JsonReader.record(json);
+        try {
+            Validator.firstViolation(root, value, new Effort(MAX_STEPS_OF_A_RECORD))
+                    .ifPresent(violation -> {
+                        throw violation.path().invalid(violation.problem());
+                    });
+        } catch (SchemaException.LimitExceeded e) {
+            throw FieldPath.ROOT.invalid(Words.reason(e));
+        }
+        return escapeLoneSurrogates(JsonWriter.compact(value));
+    }
+
+    /** UTF-8 cannot hold half of a surrogate pair, but JSON can spell it. */
+    private static String escapeLoneSurrogates(String json) {
+        if (Records.isUnicode(json)) {
+            return json;
+        }
+        StringBuilder escaped = new StringBuilder();
+        json.codePoints().forEach(c -> {
+            if (Character.getType(c) == Character.SURROGATE) {
+                escaped.append("\\u").append(Integer.toHexString(c));
+            } else {
+                escaped.appendCodePoint(c);
+            }
+        });
+        return escaped.toString();
+    }
+}
