@@ -54,6 +54,11 @@ public interface Runs {
         return loaded("LinkRun");
     }
 
+    /** Whole brokers on which registrations of schemas race. */
+    static Runs ofSchemas() {
+        return loaded("SchemaRun");
+    }
+
     private static Runs loaded(String simpleName) {
         ClassLoader loader = new SimulationLoader(
                 Set.of(Runs.class.getName(), Simulation.Result.class.getName(), Violation.class.getName()));

@@ -54,6 +54,12 @@ public final class Chance {
         return kept != 0 ? kept : EventLoop.current().nextHashCode();
     }
 
+    /** The real codes differ from run to run. One code for all objects is slow only in large tables. */
+    @Replaces("java.lang.System")
+    public static int identityHashCode(Object object) {
+        return 0;
+    }
+
     /** Gives a new constant a hash code. {@link Enum#hashCode} is final, and returns a field once the field is set. */
     @SuppressWarnings("EnumOrdinal") // any number does that is the same in each run
     public static void fixHashCode(Enum<?> constant) throws ReflectiveOperationException {

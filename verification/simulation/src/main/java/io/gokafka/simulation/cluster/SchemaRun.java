@@ -1,0 +1,153 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.request.DeleteSubject;
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.DescribeSchemaVersion;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListSchemas;
+import io.gokafka.api.request.RegisterSchema;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.simulation.Runs;
+import io.gokafka.simulation.Simulation;
+import io.gokafka.simulation.invariant.Violation;
+import io.gokafka.simulation.runtime.EventLoop;
+import io.gokafka.simulation.runtime.SimulatedProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * One run of the schema registry: clients register and delete schemas through any broker, under faults. {@link SchemaLedger} judges the
+ * answers. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ */
+public final class SchemaRun implements Runs {
+    private static final int CLIENTS = 4;
+    private static final int MOST_REGISTRATIONS = 400;
+    private static final int REGISTRATIONS_A_SUBJECT = 8;
+
+    private Supplier<String> story = () -> "";
+    private SchemaLedger ledger = new SchemaLedger();
+    private int begun;
+    private boolean isRacing;
+
+    /** For the class loader. */
+    public SchemaRun() {}
+
+    @Override
+    public Simulation.Result run(long seed) {
+        EventLoop loop = EventLoop.begin(seed);
+        story = loop.story()::toString;
+        ledger = new SchemaLedger();
+        begun = 0;
+        Scenario drawn = Scenario.of(loop.scheduler());
+        Scenario scenario = drawn.withThreeReplicas(drawn.brokers());
+        Cluster cluster = new Cluster(scenario, ClusterRun.newFolder(), new SimulatedProcess(loop, "operator"));
+        try {
+            loop.run(cluster.operator(), () -> script(cluster, new Operator(cluster)));
+        } catch (Violation | RuntimeException e) {
+            throw new Violation("seed " + seed + ": " + e.getMessage() + '\n' + scenario, e);
+        } finally {
+            cluster.machines().forEach(Machine::crash);
+            ClusterRun.delete(cluster.folder());
+        }
+        return new Simulation.Result(
+                loop.scheduler().trace().hash(), loop.scheduler().trace().count(), ledger.answeredCount());
+    }
+
+    @Override
+    public String trace() {
+        return story.get();
+    }
+
+    private void script(Cluster cluster, Operator operator) throws InterruptedException {
+        awaitEnd("the brokers do not start", cluster.operator().start("founding", () -> {
+            for (Machine machine :
+                    cluster.machines().subList(0, cluster.scenario().brokers())) {
+                operator.addBroker(machine);
+            }
+        }));
+
+        isRacing = true; // the clients race for the creation of the topic too
+        List<Thread> clients = IntStream.range(0, CLIENTS)
+                .mapToObj(i -> cluster.operator().start("client" + i, () -> race(cluster, operator)))
+                .toList();
+        ClusterRun.await(
+                () -> ledger.answeredCount() > 0 ? Optional.empty() : Optional.of("no registration is answered"));
+        Faults faults = new Faults(cluster, operator);
+        faults.make(8);
+        ClusterRun.await(() -> faults.areOver() ? Optional.empty() : Optional.of("a fault does not end"));
+        isRacing = false;
+        for (Thread client : clients) {
+            awaitEnd("a client gets no answer", client);
+        }
+
+        ClusterRun.await(() -> checkAll(operator));
+        ClusterRun.await(
+                () -> new Replicas(cluster).unevenGroup().map(group -> "replicas do not become equal: " + group));
+    }
+
+    private static void awaitEnd(String otherwise, Thread thread) throws InterruptedException {
+        ClusterRun.await(() -> thread.isAlive() ? Optional.of(otherwise) : Optional.empty());
+    }
+
+    /** All clients act at the same ticks of the clock, so their requests meet. */
+    private void race(Cluster cluster, Operator operator) throws InterruptedException {
+        long tick = Duration.ofMillis(250).toNanos();
+        while (isRacing && begun < MOST_REGISTRATIONS) {
+            Thread.sleep(Duration.ofNanos(tick - Math.floorMod(System.nanoTime(), tick)));
+            int number = begun++;
+            try {
+                if (cluster.chance().below(5) == 0) {
+                    registerAndDelete(operator, number);
+                } else {
+                    registerAndRead(cluster, operator, number / REGISTRATIONS_A_SUBJECT);
+                }
+            } catch (RequestException e) {
+                if (!e.code().isRetriable() && e.code() != ErrorCode.INCOMPATIBLE_SCHEMA) {
+                    throw new Violation("an answered registration is missing, or a good request is refused: " + e.code()
+                            + ", " + e.getMessage());
+                }
+            }
+        }
+    }
+
+    /** Neighbouring subjects draw from the same schemas. Each read may go to another broker than the registration. */
+    private void registerAndRead(Cluster cluster, Operator operator, int subject) throws InterruptedException {
+        SchemaDefinition schema = SchemaLedger.schema(
+                "kept " + (subject + cluster.chance().below(3)), cluster.any(SchemaLedger.WIDENING));
+        SchemaVersion added = operator.ask(new RegisterSchema(SchemaLedger.KEPT + subject, schema))
+                .version();
+        ledger.answered(added, schema);
+        ledger.seen(added.id(), operator.ask(new DescribeSchema(added.id())).schema());
+        int latest = operator.ask(new DescribeSchemaVersion(added.subject(), SchemaVersion.LATEST, false))
+                .version()
+                .version();
+        if (latest < added.version()) {
+            throw new Violation("the latest version is " + latest + " after " + added + " was answered");
+        }
+    }
+
+    /** The id is the highest one for a moment, and must not be given again. */
+    private void registerAndDelete(Operator operator, int number) throws InterruptedException {
+        String subject = "deleted-" + number;
+        SchemaDefinition schema = SchemaLedger.schema(subject, "int");
+        ledger.seen(operator.ask(new RegisterSchema(subject, schema)).version().id(), schema);
+        var _ = operator.ask(new DeleteSubject(subject, false));
+        var _ = operator.ask(new DeleteSubject(subject, true));
+    }
+
+    /** Returns why the registry could not be checked yet. */
+    private Optional<String> checkAll(Operator operator) throws InterruptedException {
+        try {
+            ledger.checkStored(operator.ask(new ListSchemas("", true, false, Optional.empty()))
+                    .entries());
+            return Optional.empty();
+        } catch (RequestException e) {
+            return Optional.of("the registry does not serve: " + e.getMessage());
+        }
+    }
+}
