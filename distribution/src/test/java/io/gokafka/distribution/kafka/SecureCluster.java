@@ -85,6 +85,7 @@ final class SecureCluster implements AutoCloseable {
         brokers = new TestCluster(
                 directory,
                 "kafka-listeners=ssl://127.0.0.1:0",
+                "registry-addr=127.0.0.1:0",
                 "oauth-jwks=" + keys,
                 "oauth-issuer=tests",
                 "oauth-audience=gokafka",
