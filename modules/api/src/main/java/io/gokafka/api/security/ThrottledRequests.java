@@ -8,6 +8,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.ShareFetch;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,6 +32,9 @@ public record ThrottledRequests(Requests broker, Quotas quotas) implements Reque
         try {
             if (request instanceof Fetch fetch) {
                 return (CompletableFuture<R>) fetch(fetch, client);
+            }
+            if (request instanceof ShareFetch fetch) {
+                return (CompletableFuture<R>) shareFetch(fetch, client);
             }
             int millis = reserve(client, QuotaType.REQUEST_PERCENTAGE, 1);
             if (request instanceof Produce produce) {
@@ -76,6 +80,20 @@ public record ThrottledRequests(Requests broker, Quotas quotas) implements Reque
             Thread.startVirtualThread(() -> forward(submit(request, client), answer, again -> complete(answer, again)));
         });
         return answer;
+    }
+
+    /** Acquired records are locked, so the answer is never held back: the client's next fetch waits for its bytes. */
+    private CompletableFuture<ShareFetch.Result> shareFetch(ShareFetch request, RequestContext client) {
+        int waitMillis = quotas.use(client, QuotaType.CONSUMER_BYTE_RATE, 0);
+        sleep(Math.max(waitMillis, quotas.reserve(client, QuotaType.REQUEST_PERCENTAGE, 1, Integer.MAX_VALUE)));
+        CompletableFuture<ShareFetch.Result> read = broker.submit(request, client);
+        var _ = read.thenAccept(result -> quotas.use(
+                client,
+                QuotaType.CONSUMER_BYTE_RATE,
+                result.partitions().stream()
+                        .mapToLong(each -> each.records().size())
+                        .sum()));
+        return read;
     }
 
     /** Passes a fault of the read on to the answer, and the cancellation of the answer back to the read. */

@@ -38,6 +38,7 @@ final class KafkaNames {
             entry("group.max.size", "group-max-members"),
             entry("group.consumer.max.size", "group-max-members"),
             entry("group.consumer.migration.policy", "group-migration"),
+            entry("share.coordinator.state.topic.num.partitions", "share-topic-partitions"),
             entry("group.share.max.size", "group-share-max-members"),
             entry("group.share.max.share.sessions", "group-share-max-sessions"),
             entry("group.share.delivery.count.limit", "group-share-delivery-count-limit"),

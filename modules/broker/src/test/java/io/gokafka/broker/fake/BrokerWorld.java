@@ -35,6 +35,7 @@ import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.group.GroupServices;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
+import io.gokafka.broker.feature.share.ShareFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.InternalTopics;
@@ -56,6 +57,7 @@ import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestHandlers;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
@@ -86,6 +88,7 @@ public final class BrokerWorld implements AutoCloseable {
     private static final Settings SETTINGS = new Settings(Map.of(
             "data-dir", WORKING_DIRECTORY.toString(),
             "offsets-topic-partitions", "2",
+            "share-topic-partitions", "1",
             "transactions-topic-partitions", "2"));
 
     /** What the broker's parts run on; a test may look into them. */
@@ -114,6 +117,9 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** Whether the group coordinators take the broker for one that answers requests. */
     public final AtomicBoolean isServing = new AtomicBoolean(true);
+
+    /** The jobs of the features. A test that begins one closes it. */
+    public final List<Worker> jobs;
 
     /** How much time has passed for groups that has not passed for others. */
     private final AtomicLong groupsAhead = new AtomicLong();
@@ -169,9 +175,10 @@ public final class BrokerWorld implements AutoCloseable {
         CoordinatorClock clock =
                 new CoordinatorClock(InstantSource.system(), () -> System.nanoTime() + groupsAhead.get());
         FeatureContext features = new FeatureContext(kernel); // no job of theirs is begun
-        Stream.of(new TransactionFeature(clock), new GroupFeature(clock))
+        Stream.of(new TransactionFeature(clock), new GroupFeature(clock), new ShareFeature(clock))
                 .forEach(feature ->
                         feature.create(SETTINGS, TopicDirectory.EMPTY).install(features));
+        jobs = features.jobs();
         TransactionCheck transactions = features.find(TransactionCheck.class).orElseThrow();
         // A runtime has no state: this one finds the coordinators that the feature's runtime has opened.
         GroupServices groupServices = new GroupServices(

@@ -19,6 +19,7 @@ import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
@@ -48,6 +49,7 @@ import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
 import io.gokafka.broker.feature.schema.SchemaFeature;
+import io.gokafka.broker.feature.share.ShareFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.tck.consensus.Await;
@@ -174,6 +176,16 @@ final class FeaturesTest {
         assertServesRecords();
         assertEquals(Optional.empty(), ask(new DescribeStatus()).balance());
         assertMissing(new DescribeBalance(false));
+    }
+
+    @Test
+    void aBrokerWithoutSharesServesRecordsAndGroups() {
+        start(without(ShareFeature.class));
+
+        assertServesRecords();
+        commitOffset(1);
+        assertEquals(200, http("/metrics").status());
+        assertMissing(new DescribeQueues());
     }
 
     @Test

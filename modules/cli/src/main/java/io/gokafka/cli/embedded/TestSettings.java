@@ -24,6 +24,7 @@ final class TestSettings {
             Map.entry("group-min-session-timeout", "100ms"),
             Map.entry("offsets-topic-partitions", "1"),
             Map.entry("transactions-topic-partitions", "1"),
+            Map.entry("share-topic-partitions", "1"),
             Map.entry("disk-reserve", "0"),
             Map.entry("scrub-rate", "0"),
             Map.entry("log-level", "info"));

@@ -5,7 +5,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareFetch.Acquired;
-import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.feature.share.ShareSessionHandler.Acknowledged;
@@ -32,6 +32,8 @@ final class FetchAttempt {
     private static final Duration LOAD_WAIT = Duration.ofSeconds(3);
 
     private static final Duration PROOF_WAIT = Duration.ofSeconds(1);
+    private static final long FIRST_PAUSE_NANOS = 50_000;
+    private static final long LONGEST_PAUSE_NANOS = 10_000_000;
 
     /** A partition of the session in this fetch. */
     private static final class Part {
@@ -60,6 +62,7 @@ final class FetchAttempt {
     private final WakeUp wakeUp = new WakeUp();
     private final long start = System.nanoTime();
     private boolean hasAttached;
+    private long shortestPause = FIRST_PAUSE_NANOS;
 
     FetchAttempt(
             ShareServices services,
@@ -110,10 +113,10 @@ final class FetchAttempt {
         if (parts.isEmpty() || scan()) {
             return;
         }
-        session.waitOn(wakeUp);
         try {
             do {
                 wakeUp.reset();
+                session.waitOn(wakeUp);
                 parts.forEach(this::watch);
             } while (session.isLatest(request.sessionEpoch()) && !scan() && sleep());
         } finally {
@@ -154,7 +157,7 @@ final class FetchAttempt {
         }
         unwatch(part);
         part.queue = null;
-        Key key = topics.keyOf(part.entry.name());
+        ShareState.Key key = topics.keyOf(part.entry.name());
         CompletableFuture<ShareQueue> attached =
                 part.entry.queue().filter(known -> isUsable(known, key)).orElseGet(() -> attach(part, key));
         if (!attached.isDone()) {
@@ -169,13 +172,13 @@ final class FetchAttempt {
         return Optional.of(queue);
     }
 
-    private static boolean isUsable(CompletableFuture<ShareQueue> attached, Key key) {
+    private static boolean isUsable(CompletableFuture<ShareQueue> attached, ShareState.Key key) {
         return ShareQueues.loaded(attached)
                 .map(queue -> queue.isOpen() && queue.key().equals(key))
                 .orElse(true);
     }
 
-    private CompletableFuture<ShareQueue> attach(Part part, Key key) {
+    private CompletableFuture<ShareQueue> attach(Part part, ShareState.Key key) {
         CompletableFuture<ShareQueue> attached = queues.attach(key);
         part.entry.attach(attached);
         hasAttached = true;
@@ -215,9 +218,9 @@ final class FetchAttempt {
         if (left <= 0) {
             return false;
         }
-        // The scan has just found nothing. A short pause keeps a long run of offsets without records from taking a
-        // carrier thread.
-        var _ = wakeUp.await(now + Math.clamp(untilWork, Math.min(left, 100_000), left));
+        // Work that a scan has left is a long run of offsets without records. Pauses keep it from taking a carrier.
+        shortestPause = untilWork == 0 ? Math.min(2 * shortestPause, LONGEST_PAUSE_NANOS) : FIRST_PAUSE_NANOS;
+        var _ = wakeUp.await(now + Math.clamp(untilWork, Math.min(left, shortestPause), left));
         return true;
     }
 

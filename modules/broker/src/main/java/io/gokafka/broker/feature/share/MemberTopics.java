@@ -2,7 +2,7 @@ package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestContext;
-import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
@@ -29,7 +29,7 @@ final class MemberTopics {
     }
 
     /** Throws {@code TOPIC_DENIED}, or says that the partition does not exist. Without the right, a name does not tell whether its topic exists. */
-    Key keyOf(SharedPartition name) {
+    ShareState.Key keyOf(SharedPartition name) {
         ClusterImage.Topic topic;
         if (name.topicId().isPresent()) {
             UUID id = name.topicId().get();

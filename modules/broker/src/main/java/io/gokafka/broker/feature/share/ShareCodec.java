@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.ShareState.Key;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
 import io.gokafka.api.request.WriteShareStates.Write;
@@ -31,7 +30,7 @@ final class ShareCodec {
     static StateRecord encode(ShareRecord record) {
         ByteWriter out = new ByteWriter();
         int type = switch (record) {
-            case ShareRecord.Opened(Key key, long term, long start, Origin origin) -> {
+            case ShareRecord.Opened(ShareState.Key key, long term, long start, Origin origin) -> {
                 write(write(out, key).number(term).number(start), origin);
                 yield OPENED;
             }
@@ -40,7 +39,7 @@ final class ShareCodec {
                 out.number(w.retried()).number(w.dead());
                 yield WRITTEN;
             }
-            case ShareRecord.Reset(Key key, long start, Origin origin) -> {
+            case ShareRecord.Reset(ShareState.Key key, long start, Origin origin) -> {
                 write(write(out, key).number(start), origin);
                 yield RESET;
             }
@@ -87,18 +86,18 @@ final class ShareCodec {
     }
 
     static StoredShare share(ByteReader in, String group) {
-        Key key = new Key(group, uuid(in), in.integer());
+        ShareState.Key key = new ShareState.Key(group, uuid(in), in.integer());
         return new StoredShare(
                 new ShareState(key, in.number(), in.number(), in.number(), ranges(in), in.number(), in.number()),
                 origin(in));
     }
 
-    private static ByteWriter write(ByteWriter out, Key key) {
+    private static ByteWriter write(ByteWriter out, ShareState.Key key) {
         return write(out.text(key.group()), key.topicId()).number(key.partition());
     }
 
-    private static Key key(ByteReader in) {
-        return new Key(in.text(), uuid(in), in.integer());
+    private static ShareState.Key key(ByteReader in) {
+        return new ShareState.Key(in.text(), uuid(in), in.integer());
     }
 
     private static ByteWriter write(ByteWriter out, UUID id) {

@@ -1,12 +1,12 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.OpenShareState;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.ShareState.Key;
 import io.gokafka.api.request.WriteShareStates;
 import io.gokafka.api.request.WriteShareStates.Outcome;
 import io.gokafka.api.request.WriteShareStates.Write;
@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
  * <p>Threading: safe for use by several threads; does not block.
  */
 final class ShareCoordinator implements Coordinator {
-    static final String TOPIC = "__share_group_state";
+    static final String TOPIC = TopicNames.SHARE_GROUP_STATE;
 
     /** No state is created beyond this {@link ShareStates#weight}. */
     static final long MOST_WEIGHT = 500_000;
@@ -79,7 +79,7 @@ final class ShareCoordinator implements Coordinator {
     }
 
     private List<ShareRecord> opening(ShareStates states, OpenShareState request) {
-        Key key = request.key();
+        ShareState.Key key = request.key();
         Optional<StoredShare> share = states.find(key);
         if (share.isPresent()) {
             checkTerm(share.get(), request.term());
@@ -95,7 +95,7 @@ final class ShareCoordinator implements Coordinator {
     }
 
     /** As in Kafka, a partition that was added after the group began to use the topic is read from its start. */
-    private static boolean isAddedPartition(ShareStates states, Key key) {
+    private static boolean isAddedPartition(ShareStates states, ShareState.Key key) {
         return states.of(key.group()).stream()
                 .anyMatch(other -> other.key().topicId().equals(key.topicId())
                         && other.origin().partitionCount() <= key.partition());
@@ -118,7 +118,7 @@ final class ShareCoordinator implements Coordinator {
         }
     }
 
-    private Origin origin(Key key) {
+    private Origin origin(ShareState.Key key) {
         Optional<ClusterImage.Topic> topic =
                 image.get().topic(key.topicId()).filter(t -> key.partition() < t.partitionCount());
         return topic.flatMap(found -> topics.mark(found.name())
@@ -168,7 +168,7 @@ final class ShareCoordinator implements Coordinator {
         request.deletedTopics().forEach(id -> records.add(new ShareRecord.TopicDeleted(request.group(), id)));
         long added = 0;
         for (ResetShareStates.Start start : request.starts()) {
-            Key key = new Key(request.group(), start.topicId(), start.partition());
+            ShareState.Key key = new ShareState.Key(request.group(), start.topicId(), start.partition());
             records.add(new ShareRecord.Reset(key, start.offset(), origin(key)));
             added += states.find(key).isEmpty() ? 1 : 0;
         }

@@ -12,7 +12,6 @@ import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.ShareState.Key;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.RequestRouter;
@@ -53,8 +52,8 @@ final class ShareOffsets {
 
     void addTo(RequestRouter router) {
         router.addBlocking(DescribeShareOffsets.class, (request, _) -> describe(request));
-        router.addBlocking(AlterShareOffsets.class, (request, _) -> alter(request));
-        router.addBlocking(DeleteShareOffsets.class, (request, _) -> delete(request));
+        router.add(AlterShareOffsets.class, (request, _) -> whileEmpty(request.group(), true, () -> alter(request)));
+        router.add(DeleteShareOffsets.class, (request, _) -> whileEmpty(request.group(), false, () -> delete(request)));
         router.addBlocking(CheckShareGroup.class, (request, _) -> new CheckShareGroup.Result(exists(request.group())));
     }
 
@@ -67,11 +66,29 @@ final class ShareOffsets {
 
     /** Deletes all states of a group that is about to be deleted. Does not block. */
     CompletableFuture<Void> deleteAll(String group) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        Thread.ofVirtual().name("share-group-deletion").start(() -> {
+        return inBackground(() -> {
+                    services.calls().reset(new ResetShareStates(group, List.of(), List.of(), true));
+                    return true;
+                })
+                .thenAccept(_ -> {});
+    }
+
+    private <T> CompletableFuture<T> whileEmpty(String group, boolean create, Work<T> work) {
+        services.requireLevel();
+        checkName(group);
+        return groups.whileEmpty(group, create, () -> inBackground(work));
+    }
+
+    private interface Work<T> {
+        T run() throws InterruptedException;
+    }
+
+    /** Nobody interrupts the work: members must stay out of the group until a reset has ended. */
+    private <T> CompletableFuture<T> inBackground(Work<T> work) {
+        CompletableFuture<T> done = new CompletableFuture<>();
+        Thread.ofVirtual().name("share-offsets").start(() -> {
             try {
-                services.calls().reset(new ResetShareStates(group, List.of(), List.of(), true));
-                done.complete(null);
+                done.complete(work.run());
             } catch (InterruptedException | RuntimeException e) {
                 done.completeExceptionally(services.failureOf(e).toException());
             }
@@ -118,9 +135,7 @@ final class ShareOffsets {
     }
 
     private AlterShareOffsets.Result alter(AlterShareOffsets request) throws InterruptedException {
-        services.requireLevel();
-        checkName(request.group());
-        services.calls().await(groups.requireEmpty(request.group(), true), PATIENCE);
+
         Map<TopicPartition, Failure> failures = new HashMap<>();
         List<ResetShareStates.Start> starts = new ArrayList<>();
         new TreeMap<>(request.offsets()).forEach((partition, offset) -> {
@@ -137,7 +152,7 @@ final class ShareOffsets {
     }
 
     private ResetShareStates.Start start(String group, TopicPartition partition, long offset) {
-        Key key = ShareServices.key(group, services.topic(partition.topic()), partition.partition());
+        ShareState.Key key = ShareServices.key(group, services.topic(partition.topic()), partition.partition());
         if (offset < 0) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "the start offset is " + offset + ": allowed are 0 or more");
@@ -146,8 +161,7 @@ final class ShareOffsets {
     }
 
     private DeleteShareOffsets.Result delete(DeleteShareOffsets request) throws InterruptedException {
-        checkName(request.group());
-        services.calls().await(groups.requireEmpty(request.group(), false), PATIENCE);
+
         Set<UUID> used = states(request.group()).stream()
                 .map(state -> state.key().topicId())
                 .collect(Collectors.toSet());

@@ -5,7 +5,6 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.ShareState.Key;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.WriteShareStates.Outcome;
 import io.gokafka.api.request.WriteShareStates.Write;
@@ -41,7 +40,7 @@ final class ShareQueue {
     private static final Duration IDLE = Duration.ofMinutes(5);
 
     private final ShareServices services;
-    private final Key key;
+    private final ShareState.Key key;
     private final long epoch;
     private final long term;
     private final HostedPartition hosted;
@@ -81,7 +80,7 @@ final class ShareQueue {
         return queue;
     }
 
-    Key key() {
+    ShareState.Key key() {
         return key;
     }
 
@@ -143,17 +142,18 @@ final class ShareQueue {
         }
         reading.lockInterruptibly();
         try {
-            int reads = 0;
-            while (reads++ < MOST_READS
-                    && readOnce(delivery, maxBytes - delivery.bytes(), mayExceed && delivery.isEmpty())) {
-                // each read goes on behind the one before
+            boolean goesOn = true;
+            for (int reads = 0; goesOn && reads < MOST_READS; reads++) {
+                // A read that finds only offsets without records is followed by a larger one.
+                int growth = delivery.isEmpty() ? reads : 0;
+                goesOn = readOnce(delivery, maxBytes - delivery.bytes(), mayExceed && delivery.isEmpty(), growth);
             }
         } finally {
             reading.unlock();
         }
     }
 
-    private boolean readOnce(Delivery delivery, int maxBytes, boolean mayExceed) {
+    private boolean readOnce(Delivery delivery, int maxBytes, boolean mayExceed, int growth) {
         Claim claim = delivery.claim();
         SharePartition.Moment before = now();
         OptionalLong next =
@@ -166,7 +166,7 @@ final class ShareQueue {
             return false;
         }
         long from = next.getAsLong();
-        long wanted = Math.min(claim.wanted(), before.config().maxRecordLocks());
+        long wanted = Math.min(claim.wanted(), before.config().maxRecordLocks()) << growth;
         QueueReader.Read read;
         try {
             read = reader.read(
@@ -209,6 +209,14 @@ final class ShareQueue {
 
     /** How long a fetch may sleep before there is work without a wake-up, in nanoseconds; 0 when there is work now. */
     long nanosUntilWork() {
+        try {
+            return nanosUntilRecords();
+        } catch (RuntimeException e) {
+            return 0; // the log is closed or damaged: the fetch that reads it reports why
+        }
+    }
+
+    private long nanosUntilRecords() {
         long delayed = hosted.reader().nanosUntilDue();
         SharePartition.Moment now = now();
         if (!isOpen() || nextOffset(now).isPresent()) {
@@ -332,9 +340,7 @@ final class ShareQueue {
                 case STORED -> {
                     update(partition -> partition.stored(change));
                     answer.complete(true);
-                    if (!waiting.isEmpty()) {
-                        wakeIfWork();
-                    }
+                    wakeIfWork();
                 }
                 case FENCED_TERM ->
                     fenced(ErrorCode.INDETERMINATE, "another broker leads the partition now; the change may be stored");

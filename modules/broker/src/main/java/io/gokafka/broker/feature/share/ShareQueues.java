@@ -8,10 +8,11 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.OpenShareState;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.ShareState.Key;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.text.Printable;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
@@ -35,8 +37,10 @@ final class ShareQueues {
     /** After a failover many queues are loaded at once. */
     private static final int MOST_LOADS = 64;
 
+    private static final Logger LOG = System.getLogger(ShareQueues.class.getName());
+
     private final ShareServices services;
-    private final Map<Key, CompletableFuture<ShareQueue>> queues = new ConcurrentHashMap<>();
+    private final Map<ShareState.Key, CompletableFuture<ShareQueue>> queues = new ConcurrentHashMap<>();
     private final Map<Integer, StateWriter> writers = new ConcurrentHashMap<>();
     private final Semaphore loads = new Semaphore(MOST_LOADS);
 
@@ -45,7 +49,7 @@ final class ShareQueues {
     }
 
     /** The queue, if it is loaded and open. */
-    Optional<ShareQueue> find(Key key) {
+    Optional<ShareQueue> find(ShareState.Key key) {
         return Optional.ofNullable(queues.get(key)).flatMap(ShareQueues::loaded).filter(ShareQueue::isOpen);
     }
 
@@ -63,7 +67,7 @@ final class ShareQueues {
      *
      * @throws RequestException when this broker does not lead the partition, or has too many queues
      */
-    CompletableFuture<ShareQueue> attach(Key key) {
+    CompletableFuture<ShareQueue> attach(ShareState.Key key) {
         return open(
                 key,
                 true,
@@ -77,12 +81,14 @@ final class ShareQueues {
     }
 
     /** Loads a queue whose stored state exists, so that its dead letters are written without a member. */
-    void resume(Key key) {
+    void resume(ShareState.Key key) {
         var _ = open(key, false, CompletableFuture::completedFuture);
     }
 
     private CompletableFuture<ShareQueue> open(
-            Key key, boolean mayCreate, Function<ShareQueue, CompletableFuture<ShareQueue>> ifLoadedEarlier) {
+            ShareState.Key key,
+            boolean mayCreate,
+            Function<ShareQueue, CompletableFuture<ShareQueue>> ifLoadedEarlier) {
         HostedPartition hosted = services.led(key.topicId(), key.partition());
         if (queues.size() >= MOST_QUEUES && !queues.containsKey(key)) {
             throw new RequestException(
@@ -90,15 +96,19 @@ final class ShareQueues {
                     "this broker serves " + MOST_QUEUES
                             + " partitions of share groups, the most that it can; add brokers");
         }
-        CompletableFuture<ShareQueue> load = new CompletableFuture<>();
-        CompletableFuture<ShareQueue> present =
-                queues.compute(key, (_, known) -> known == null || isOver(known) ? load : known);
-        if (!load.equals(present)) {
-            return Objects.requireNonNull(present).thenCompose(ifLoadedEarlier);
-        }
         // Taken now: records that are produced during the load come after the member's first fetch.
         long latest = hosted.reader()
                 .end(services.settings().configOf(services.image(), key.group()).isolation());
+        CompletableFuture<ShareQueue> load = new CompletableFuture<>();
+        AtomicBoolean isMine = new AtomicBoolean();
+        CompletableFuture<ShareQueue> present = queues.compute(key, (_, known) -> {
+            isMine.set(known == null || isOver(known));
+            return isMine.get() ? load : known;
+        });
+        if (!isMine.get()) {
+            return Objects.requireNonNull(present).thenCompose(ifLoadedEarlier);
+        }
+
         Thread.ofVirtual().name("share-load").start(() -> {
             try {
                 load.complete(load(key, hosted, mayCreate ? OptionalLong.of(latest) : OptionalLong.empty()));
@@ -127,7 +137,8 @@ final class ShareQueues {
     }
 
     /** Stores this leader's term before anything is delivered. From then on the writes of earlier leaders are refused. */
-    private ShareQueue load(Key key, HostedPartition hosted, OptionalLong latest) throws InterruptedException {
+    private ShareQueue load(ShareState.Key key, HostedPartition hosted, OptionalLong latest)
+            throws InterruptedException {
         loads.acquire();
         try {
             if (!(hosted.replica().role() instanceof Role.Leader leader)) {
@@ -141,19 +152,34 @@ final class ShareQueues {
                     ErrorCode.UNKNOWN_GROUP,
                     "there is no share group '" + Printable.text(key.group())
                             + "': join the group before the first fetch"));
+            warnIfBeyondLog(found, hosted);
             return ShareQueue.open(services, hosted, found, writerOf(key.group()));
         } finally {
             loads.release();
         }
     }
 
-    private Optional<ShareState> stored(Key key, long term, OptionalLong start) throws InterruptedException {
+    private static void warnIfBeyondLog(ShareState state, HostedPartition hosted) {
+        long logEnd = hosted.replica().log().bounds().endOffset();
+        if (state.endOffset() > logEnd) {
+            LOG.log(
+                    Level.WARNING,
+                    "share group ''{0}'' is at offset {1} of {2}, whose log ends at {3}: the group will skip the records"
+                            + " between them. If the log has lost records, reset the offsets of the group",
+                    Printable.text(state.key().group()),
+                    Long.toString(state.endOffset()),
+                    hosted.name(),
+                    Long.toString(logEnd));
+        }
+    }
+
+    private Optional<ShareState> stored(ShareState.Key key, long term, OptionalLong start) throws InterruptedException {
         return services.calls()
                 .askState(key.group(), new OpenShareState(key, term, start))
                 .state();
     }
 
-    private long firstOffset(Key key, HostedPartition hosted, long latest) {
+    private long firstOffset(ShareState.Key key, HostedPartition hosted, long latest) {
         ShareGroupConfig config = services.settings().configOf(services.image(), key.group());
         return switch (config.autoOffsetReset()) {
             case ShareGroupConfig.OffsetReset.Earliest _ -> hosted.reader().logStartOffset();

@@ -1,6 +1,6 @@
 package io.gokafka.broker.feature.share;
 
-import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.WriteShareStates.Write;
 import io.gokafka.broker.feature.share.StoredShare.Origin;
 import java.util.UUID;
@@ -15,13 +15,13 @@ sealed interface ShareRecord {
      *
      * @param startOffset creates a state that does not exist; -1 for no creation
      */
-    record Opened(Key key, long term, long startOffset, Origin origin) implements ShareRecord {}
+    record Opened(ShareState.Key key, long term, long startOffset, Origin origin) implements ShareRecord {}
 
     /** Merges a write, unless it is fenced. */
     record Written(Write write) implements ShareRecord {}
 
     /** Replaces a state by one with a new epoch. */
-    record Reset(Key key, long startOffset, Origin origin) implements ShareRecord {}
+    record Reset(ShareState.Key key, long startOffset, Origin origin) implements ShareRecord {}
 
     /** Deletes a group's states of one topic. */
     record TopicDeleted(String group, UUID topicId) implements ShareRecord {}

@@ -5,7 +5,7 @@ import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.contract.ShareSettings;
@@ -131,13 +131,13 @@ final class ShareServices {
     }
 
     /** The key of a group's state; throws {@code UNKNOWN_PARTITION}. */
-    static Key key(String group, ClusterImage.Topic topic, int partition) {
+    static ShareState.Key key(String group, ClusterImage.Topic topic, int partition) {
         if (partition < 0 || partition >= topic.partitionCount()) {
             throw new RequestException(
                     ErrorCode.UNKNOWN_PARTITION,
                     "topic '" + topic.name() + "' has partitions 0 to " + (topic.partitionCount() - 1) + ", not "
                             + partition);
         }
-        return new Key(group, topic.id(), partition);
+        return new ShareState.Key(group, topic.id(), partition);
     }
 }

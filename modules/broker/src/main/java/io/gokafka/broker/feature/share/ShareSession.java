@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,7 @@ final class ShareSession {
     private final Map<SharedPartition, Entry> partitions = new LinkedHashMap<>();
     private volatile int nextEpoch = ShareFetch.OPEN;
     private volatile boolean closed;
-    private volatile @Nullable WakeUp waiting;
+    private final AtomicReference<@Nullable WakeUp> waiting = new AtomicReference<>();
     private long lastUsed;
 
     ShareSession(Id id, String remote, Supplier<ShareGroupConfig> config) {
@@ -110,17 +111,16 @@ final class ShareSession {
         wake();
     }
 
-    /** Names the fetch to wake; the fetch checks {@link #isLatest} afterwards. */
+    /** Names the fetch to wake. A fetch that was named before is woken, so that it ends or names itself again. */
     void waitOn(WakeUp fetch) {
-        WakeUp before = waiting;
-        waiting = fetch;
-        if (before != null) {
+        WakeUp before = waiting.getAndSet(fetch);
+        if (before != null && !before.equals(fetch)) {
             before.wake();
         }
     }
 
     void wake() {
-        WakeUp fetch = waiting;
+        WakeUp fetch = waiting.get();
         if (fetch != null) {
             fetch.wake();
         }

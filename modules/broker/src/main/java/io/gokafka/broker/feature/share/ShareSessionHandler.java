@@ -9,7 +9,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareAcknowledge;
 import io.gokafka.api.request.ShareFetch;
-import io.gokafka.api.request.ShareState.Key;
+import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.broker.request.BlockingHandler;
 import io.gokafka.broker.request.RequestRouter;
@@ -141,7 +141,7 @@ final class ShareSessionHandler {
         if (given.acknowledgements().isEmpty()) {
             return CompletableFuture.completedFuture(Acknowledged.NOTHING);
         }
-        Key key = topics.keyOf(given.partition());
+        ShareState.Key key = topics.keyOf(given.partition());
         ShareQueue queue = queues.find(key).orElseThrow(() -> {
             var _ = services.led(key.topicId(), key.partition());
             return SharePartition.notHeld(given.acknowledgements().getFirst().firstOffset());

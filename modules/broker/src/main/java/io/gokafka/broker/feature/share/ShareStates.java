@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.ShareState.Key;
 import io.gokafka.api.request.WriteShareStates.Outcome;
 import io.gokafka.api.request.WriteShareStates.Write;
 import io.gokafka.broker.codec.ByteReader;
@@ -28,7 +27,7 @@ final class ShareStates implements ReplicatedState {
     private static final int IMAGE_FORMAT = 1;
 
     private static final class Group {
-        private final Map<Key, StoredShare> shares = new LinkedHashMap<>();
+        private final Map<ShareState.Key, StoredShare> shares = new LinkedHashMap<>();
         private long version;
     }
 
@@ -67,7 +66,7 @@ final class ShareStates implements ReplicatedState {
         return groups.values().stream().flatMap(group -> group.shares.values().stream());
     }
 
-    Optional<StoredShare> find(Key key) {
+    Optional<StoredShare> find(ShareState.Key key) {
         return Optional.ofNullable(groups.get(key.group())).map(group -> group.shares.get(key));
     }
 
@@ -88,7 +87,7 @@ final class ShareStates implements ReplicatedState {
 
     void apply(ShareRecord record) {
         switch (record) {
-            case ShareRecord.Opened(Key key, long term, long start, Origin origin) -> {
+            case ShareRecord.Opened(ShareState.Key key, long term, long start, Origin origin) -> {
                 if (start >= 0 && find(key).isEmpty()) {
                     begin(key, start, origin);
                 }
@@ -103,7 +102,7 @@ final class ShareStates implements ReplicatedState {
                     share.merge(write);
                     weight += share.ranges();
                 });
-            case ShareRecord.Reset(Key key, long start, Origin origin) -> begin(key, start, origin);
+            case ShareRecord.Reset(ShareState.Key key, long start, Origin origin) -> begin(key, start, origin);
             case ShareRecord.TopicDeleted(String group, UUID topicId) ->
                 delete(group, key -> key.topicId().equals(topicId));
             case ShareRecord.GroupDeleted(String group, long version) ->
@@ -112,7 +111,7 @@ final class ShareStates implements ReplicatedState {
     }
 
     /** The term is 0: the new epoch fences all earlier writers. */
-    private void begin(Key key, long start, Origin origin) {
+    private void begin(ShareState.Key key, long start, Origin origin) {
         counter++;
         add(new StoredShare(new ShareState(key, counter, 0, start, List.of(), 0, 0), origin), counter);
     }
@@ -124,7 +123,7 @@ final class ShareStates implements ReplicatedState {
         weight += weightOf(share) - (replaced == null ? 0 : weightOf(replaced));
     }
 
-    private void delete(String name, Predicate<Key> applies) {
+    private void delete(String name, Predicate<ShareState.Key> applies) {
         Group group = groups.get(name);
         if (group == null) {
             return;

@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.ShareState.Key;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
 import io.gokafka.api.request.WriteShareStates.Outcome;
@@ -29,7 +28,7 @@ final class StoredShare {
      */
     record Origin(long index, int partitionCount) {}
 
-    private final Key key;
+    private final ShareState.Key key;
     private final long epoch;
     private final Origin origin;
     private final OffsetRanges<Value> unfinished = new OffsetRanges<>();
@@ -49,7 +48,7 @@ final class StoredShare {
         state.ranges().forEach(range -> unfinished.put(range.firstOffset(), range.lastOffset(), valueOf(range)));
     }
 
-    Key key() {
+    ShareState.Key key() {
         return key;
     }
 

@@ -9,6 +9,8 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
@@ -61,6 +63,32 @@ class QuotasTest {
                 Stream.of("10.0.0.1:1", "[0:0:0:0:0:0:0:1]:1", "10.0.0.2:1", "10.0.0.3:1")
                         .map(remote -> quotas.use(new RequestContext("", remote), type, 4))
                         .toList());
+    }
+
+    @Test
+    void theRecordsOfAShareFetchCountAgainstTheByteRate() {
+        set.put(new QuotaEntity(Optional.empty(), Optional.of("a")), Map.of(QuotaType.CONSUMER_BYTE_RATE, 1000.0));
+        ShareFetch.PartitionResult records = new ShareFetch.PartitionResult(
+                new SharedPartition("jobs", 0),
+                Optional.empty(),
+                Optional.empty(),
+                LogSlice.of(ByteBuffer.allocate(50_000)),
+                List.of());
+        Requests throttled = new ThrottledRequests(
+                new Requests() {
+                    @Override
+                    @SuppressWarnings("unchecked") // the test sends only a share fetch
+                    public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext client) {
+                        return CompletableFuture.completedFuture(
+                                (R) new ShareFetch.Result(Duration.ZERO, List.of(records)));
+                    }
+                },
+                quotas);
+        RequestContext client = new RequestContext("a", "h:1");
+        ShareFetch fetch = new ShareFetch(
+                "g", "m", 0, List.of(), List.of(), Duration.ZERO, 1, 1, ShareFetch.AcquireMode.RECORD_LIMIT);
+        assertEquals(List.of(records), throttled.submit(fetch, client).join().partitions());
+        assertTrue(quotas.use(client, QuotaType.CONSUMER_BYTE_RATE, 0) > 0);
     }
 
     @Test

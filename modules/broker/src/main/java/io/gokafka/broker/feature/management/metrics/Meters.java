@@ -9,12 +9,15 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,6 +89,18 @@ public final class Meters {
             for (Fetch.PartitionResult partition : fetched.partitions()) {
                 if (partition.records().size() > 0) {
                     topic(partition.topic()).bytesOut().add(partition.records().size());
+                }
+            }
+        } else if (answer instanceof ShareFetch.Result acquired) {
+            for (ShareFetch.PartitionResult partition : acquired.partitions()) {
+                if (partition.records().size() > 0) {
+                    SharedPartition name = partition.partition();
+                    name.topicId()
+                            .map(id -> known.find(id).map(TopicDirectory.Topic::name))
+                            .orElse(Optional.of(name.topic()))
+                            .ifPresent(topic -> topic(topic)
+                                    .bytesOut()
+                                    .add(partition.records().size()));
                 }
             }
         } else if (answer != null && request instanceof Produce produce) {

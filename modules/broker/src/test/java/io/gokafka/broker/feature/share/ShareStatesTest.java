@@ -1,0 +1,102 @@
+package io.gokafka.broker.feature.share;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Range;
+import io.gokafka.api.request.ShareState.Stage;
+import io.gokafka.api.request.WriteShareStates.Outcome;
+import io.gokafka.api.request.WriteShareStates.Write;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.StateRecord;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Replaying the records of {@code __share_group_state}, through their bytes. */
+final class ShareStatesTest {
+    private static final ShareState.Key KEY = Moments.KEY;
+    private static final StoredShare.Origin ORIGIN = new StoredShare.Origin(7, 3);
+    private static final Range ACCEPTED = new Range(15, 19, Stage.FINISHED, 1, 0);
+
+    private final ShareStates states = new ShareStates(() -> FeatureLevel.QUEUES);
+
+    @Test
+    void theWriteOfAnEarlierLeaderIsRefused() {
+        replay(new ShareRecord.Opened(KEY, 1, 10, ORIGIN));
+        Write late = write(ACCEPTED);
+        replay(new ShareRecord.Opened(KEY, 2, 99, ORIGIN));
+        replay(new ShareRecord.Opened(KEY, 1, -1, ORIGIN));
+        replay(new ShareRecord.Written(late));
+        assertEquals(Outcome.FENCED_TERM, states.check(late));
+        assertEquals(new ShareState(KEY, late.epoch(), 2, 10, List.of(), 0, 0), state());
+    }
+
+    @Test
+    void aWriteFromBeforeAResetOrADeletionIsRefusedInTheSameTerm() {
+        List<ShareRecord> ends = List.of(
+                new ShareRecord.Reset(KEY, 10, ORIGIN),
+                new ShareRecord.TopicDeleted(KEY.group(), KEY.topicId()),
+                new ShareRecord.GroupDeleted(KEY.group(), ShareRecord.GroupDeleted.ANY_VERSION));
+        replay(new ShareRecord.Opened(KEY, 1, 10, ORIGIN));
+        for (ShareRecord end : ends) {
+            Write late = write(ACCEPTED);
+            replay(end);
+            states.restore(states.image());
+            replay(new ShareRecord.Opened(KEY, 1, 10, ORIGIN));
+            replay(new ShareRecord.Written(late));
+            assertEquals(Outcome.FENCED_EPOCH, states.check(late));
+            assertEquals(10, state().endOffset());
+        }
+    }
+
+    @Test
+    void aGroupThatWasUsedSinceItsCheckIsNotDeleted() {
+        replay(new ShareRecord.Opened(KEY, 1, 10, ORIGIN));
+        long checked = states.version(KEY.group());
+        replay(new ShareRecord.Opened(KEY, 1, -1, ORIGIN));
+        replay(new ShareRecord.GroupDeleted(KEY.group(), checked));
+        assertEquals(Set.of(KEY.group()), states.groups());
+        replay(new ShareRecord.GroupDeleted(KEY.group(), states.version(KEY.group())));
+        assertEquals(Set.of(), states.groups());
+        assertEquals(0, states.weight());
+    }
+
+    @Test
+    void aSnapshotKeepsEverything() {
+        replay(new ShareRecord.Opened(KEY, 4, 10, ORIGIN));
+        Range paused = new Range(20, 21, Stage.AVAILABLE, 2, 1_700_000_000_000L);
+        Range rejected = new Range(12, 12, Stage.REJECTED, 1, 0);
+        replay(new ShareRecord.Written(write(ACCEPTED, paused, rejected)));
+        ShareStates restored = new ShareStates(() -> FeatureLevel.QUEUES);
+        restored.restore(states.image());
+
+        List<Range> ranges = List.of(
+                new Range(10, 11, Stage.AVAILABLE, 0, 0), rejected, new Range(13, 14, Stage.AVAILABLE, 0, 0), paused);
+        assertEquals(
+                new ShareState(KEY, state().epoch(), 4, 22, ranges, 5, 6),
+                restored.find(KEY).orElseThrow().toState());
+        assertEquals(ORIGIN, restored.find(KEY).orElseThrow().origin());
+        assertEquals(states.version(KEY.group()), restored.version(KEY.group()));
+        assertEquals(states.weight(), restored.weight());
+    }
+
+    @Test
+    void anUnknownRecordStopsTheReplay() {
+        assertThrows(IllegalArgumentException.class, () -> ShareCodec.decode(new byte[] {99}, new byte[0]));
+    }
+
+    private ShareState state() {
+        return states.find(KEY).orElseThrow().toState();
+    }
+
+    private Write write(Range... ranges) {
+        return new Write(KEY, state().epoch(), state().term(), List.of(ranges), 5, 6);
+    }
+
+    private void replay(ShareRecord record) {
+        StateRecord bytes = ShareCodec.encode(record);
+        states.replay(new io.gokafka.api.record.Record(0, 0, bytes.key(), bytes.value(), List.of()));
+    }
+}
