@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.AlterTopicConfig.Operation;
 import io.gokafka.api.request.DescribeConfig;
@@ -16,10 +17,13 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.fake.BrokerWorld;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +67,44 @@ final class GroupConfigHandlersTest {
         assertEquals(Source.DEFAULT, session().source());
         assertEquals(List.of(), session().fallbacks());
         assertEquals(List.of(), configured());
+    }
+
+    @Test
+    void settingsOfShareGroupsNeedTheirLevel() {
+        Change earliest = new Change("share.auto.offset.reset", Operation.SET, Optional.of("earliest"));
+        AlterGroupConfig request = new AlterGroupConfig("workers", List.of(earliest), false, false);
+        Await.result(world.metadata.raiseLevel(
+                FeatureLevel.SCHEMAS, world.metadata.image().brokers()));
+        assertEquals(
+                ErrorCode.UNSUPPORTED,
+                assertInstanceOf(RequestException.class, Await.failure(world.send(request)))
+                        .code());
+
+        Await.result(world.metadata.raiseLevel(
+                FeatureLevel.QUEUES, world.metadata.image().brokers()));
+        Await.result(world.send(request));
+        assertEquals(
+                new ShareGroupConfig.OffsetReset.Earliest(),
+                ShareSettings.defaults()
+                        .configOf(world.metadata.image(), "workers")
+                        .autoOffsetReset());
+    }
+
+    @Test
+    void onlyATopicWithThePrefixAndTheSettingTakesDeadLetters() {
+        Await.result(world.metadata.raiseLevel(
+                FeatureLevel.QUEUES, world.metadata.image().brokers()));
+        List.of("dlq.closed", "dlq.open", "open").forEach(topic -> world.createTopic(topic, 1));
+        Change enable = new Change(ShareSettings.TAKES_DEAD_LETTERS, Operation.SET, Optional.of("true"));
+        List.of("dlq.open", "open")
+                .forEach(topic -> Await.result(world.send(new AlterTopicConfig(topic, List.of(enable), false, false))));
+        assertEquals(
+                List.of("dlq.open"),
+                Stream.of("dlq.closed", "dlq.missing", "dlq.open", "open")
+                        .filter(topic -> ShareSettings.defaults()
+                                .deadLetterProblem(world.metadata.image(), topic)
+                                .isEmpty())
+                        .toList());
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.gokafka.broker.feature.group.state.Identity;
 import io.gokafka.broker.feature.group.state.Member;
 import io.gokafka.broker.feature.group.state.PartitionSets;
 import io.gokafka.broker.feature.group.state.PendingOffset;
+import io.gokafka.broker.feature.group.state.ShareMember;
 import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.feature.group.state.Subscription;
 import io.gokafka.broker.state.FeatureLevel;
@@ -82,8 +83,31 @@ final class GroupRecordCodecTest {
                 new GroupRecord.Target("g", "m", Optional.empty()));
     }
 
+    static List<GroupRecord> ofShareGroups() {
+        ShareMember member = new ShareMember(
+                "client",
+                "host:1",
+                Optional.of("rack"),
+                new TreeSet<>(List.of("b", "größe")),
+                9,
+                8,
+                MANY,
+                Long.MIN_VALUE);
+        return List.of(
+                new GroupRecord.ShareEpoch("g", Optional.of(9)),
+                new GroupRecord.ShareEpoch("g", Optional.empty()),
+                new GroupRecord.ShareMembership("g", "m", Optional.of(member)),
+                new GroupRecord.ShareMembership("g", "m", Optional.empty()));
+    }
+
     @ParameterizedTest
-    @MethodSource("changes")
+    @MethodSource("ofShareGroups")
+    void recordsOfShareGroupsNeedTheirLevel(GroupRecord change) {
+        assertEquals(FeatureLevel.QUEUES, GroupRecordCodec.encode(change).needs());
+    }
+
+    @ParameterizedTest
+    @MethodSource({"changes", "ofShareGroups"})
     void whatIsWrittenIsReadAgain(GroupRecord change) {
         StateRecord bytes = GroupRecordCodec.encode(change);
         assertEquals(change, GroupRecordCodec.decode(bytes.key(), bytes.value()));

@@ -57,6 +57,19 @@ class GroupsFuzzTest {
                     new GroupRecord.Classic("h", Optional.of(GENERATION)),
                     new GroupRecord.Pending("g", FIRST, new PendingOffset(7, (short) 1, 9, OFFSET)),
                     new GroupRecord.End("g", 7, (short) 1, 8, true),
+                    new GroupRecord.ShareEpoch("s", Optional.of(2)),
+                    new GroupRecord.ShareMembership(
+                            "s",
+                            "m",
+                            Optional.of(new ShareMember(
+                                    "client",
+                                    "host:1",
+                                    Optional.of("east"),
+                                    new TreeSet<>(List.of("orders")),
+                                    2,
+                                    1,
+                                    PARTITIONS,
+                                    7))),
                     new GroupRecord.Membership("g", "n", Optional.empty()))
             .map(GroupRecordCodec::encode)
             .toList();
