@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.schema.SchemaException;
+import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.TransportException;
 import java.io.File;
@@ -119,6 +121,30 @@ class PluginsTest {
         Plugins found = Plugins.discover(List.of(plugins, plugins.resolve("../plugins")));
 
         assertEquals("made", found.storage("made").name());
+    }
+
+    @Test
+    void folderOfTheSchemaFormatsIsOpenedOnlyForASchema() throws IOException {
+        Path folder = Files.createDirectory(plugins.resolve("schema-formats"));
+        Files.writeString(folder.resolve("broken.jar"), "this is not a jar");
+        Plugins found = Plugins.discover(List.of(plugins));
+        SchemaFormats formats = found.schemaFormats();
+
+        String searchOfAllFolders = refused(() -> found.storage("unknown"));
+        assertFalse(searchOfAllFolders.contains("is broken"), searchOfAllFolders);
+
+        var refusal = assertThrows(SchemaException.UnknownFormat.class, () -> formats.get("AVRO"));
+        assertTrue(String.valueOf(refusal.getMessage()).contains(folder + " is broken"), refusal.getMessage());
+    }
+
+    @Test
+    void unknownSchemaFormatListsTheInstalledOnes() {
+        SchemaFormats formats = Plugins.discover(List.of(plugins)).schemaFormats();
+
+        assertEquals(
+                "there is no schema type 'XML'; available: AVRO, JSON, PROTOBUF",
+                assertThrows(SchemaException.UnknownFormat.class, () -> formats.get("XML"))
+                        .getMessage());
     }
 
     @Test

@@ -121,7 +121,8 @@ final class AvroDecoder {
         boolean isNamed = branch.getType() != Schema.Type.NULL && Unions.isAmbiguous(union);
         JsonNode value = read(branch, path, isNamed ? depth + 1 : depth);
         // NaN and the infinities are strings in JSON.
-        boolean looksLikeText = value.isFloatingPointNumber()
+        boolean looksLikeText = !isNamed
+                && value.isFloatingPointNumber()
                 && !Double.isFinite(value.doubleValue())
                 && union.getTypes().stream().anyMatch(other -> Unions.jsonType(other) == JsonNodeType.STRING);
         return isNamed || looksLikeText ? JSON.objectNode().set(branch.getFullName(), value) : value;

@@ -16,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
 /** A parsed Avro schema. Its text is what Avro's library prints, with referenced types by name. */
@@ -32,25 +31,21 @@ final class AvroSchema implements ParsedSchema {
     }
 
     static AvroSchema parse(String source, List<ReferencedSchema> references) {
-        // AvroSyntax checks the names. Defaults stay unchecked, as in Confluent's registry, where many schemas have a
-        // wrong one.
-        Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
         Set<String> defined = new HashSet<>();
+        // Defaults stay unchecked, as in Confluent's registry, where many schemas have a wrong one.
+        Schema.Parser parser = new Schema.Parser(new RecursiveTypes(defined)).setValidateDefaults(false);
         for (ReferencedSchema reference : references) {
-            // parse() would resolve all earlier references again for each reference.
             Parsing.inReference(reference.name(), () -> parser.parseInternal(checked(reference.text(), defined)));
         }
         Set<String> referenced = Set.copyOf(defined);
-        Schema schema = parser.parse(checked(source, defined));
+        Schema schema = parser.parseInternal(checked(source, defined));
         String text = print(
                 schema,
                 parser.getTypes().values().stream()
                         .filter(type -> referenced.contains(type.getFullName()))
                         .toList());
-        // The stored text must parse again. It can be longer and deeper than the source, as a type moves to its first
-        // use.
+        // The stored text must parse again, and can be longer than the source.
         SchemaLimits.checkSize(text, references);
-        JsonReader.schema(text);
         return new AvroSchema(schema, text, references);
     }
 

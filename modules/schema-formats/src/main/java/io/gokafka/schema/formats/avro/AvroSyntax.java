@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** Finds the mistakes in an Avro schema before the library does, whose messages have no line and column. */
 final class AvroSyntax {
-    private static final Set<String> PRIMITIVES =
+    static final Set<String> PRIMITIVES =
             Set.of("null", "boolean", "int", "long", "float", "double", "bytes", "string");
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{Nd}_]*");
 
@@ -24,9 +24,6 @@ final class AvroSyntax {
     private final String text;
     private final Set<String> defined;
     private final List<String> path = new ArrayList<>();
-
-    /** A type may be used before its definition, so the second pass checks the uses. */
-    private boolean checksUses;
 
     private AvroSyntax(String text, Set<String> defined) {
         this.text = text;
@@ -39,10 +36,7 @@ final class AvroSyntax {
      * @param defined the full names of the referenced types; gets the names that this text defines
      */
     static void check(String text, JsonNode tree, Set<String> defined) {
-        AvroSyntax syntax = new AvroSyntax(text, defined);
-        syntax.type(tree, "");
-        syntax.checksUses = true;
-        syntax.type(tree, "");
+        new AvroSyntax(text, defined).type(tree, "");
     }
 
     /** Returns the name by which a union tells the type from its other branches. */
@@ -80,13 +74,14 @@ final class AvroSyntax {
     }
 
     private String use(String name, String namespace) {
-        if (PRIMITIVES.contains(name) || !checksUses) {
+        if (PRIMITIVES.contains(name)) {
             return name;
         }
         String full = fullName(name, namespace);
         if (!defined.contains(full) && !defined.contains(name)) {
-            throw invalid("the type '" + Words.clip(name)
-                    + "' is not defined: use a primitive type, define the type, or add a reference to its schema");
+            throw invalid(
+                    "the type '" + Words.clip(name)
+                            + "' is not defined: use a primitive type, define the type before its use, or add a reference to its schema");
         }
         return defined.contains(full) ? full : name;
     }
@@ -99,7 +94,7 @@ final class AvroSyntax {
                 throw invalid("a union cannot be a branch of a union");
             }
             String name = type(branches.get(i), namespace);
-            if (checksUses && !names.add(name)) {
+            if (!names.add(name)) {
                 throw invalid("the union has the type " + Words.clip(name) + " twice");
             }
             path.removeLast();
@@ -110,6 +105,9 @@ final class AvroSyntax {
         String name = attribute(type, "name", JsonNode::isTextual, "a string").textValue();
         JsonNode ownNamespace = type.path("namespace");
         String full = fullName(name, ownNamespace.isTextual() ? ownNamespace.textValue() : outerNamespace);
+        if (full.lastIndexOf('.') == 0) {
+            full = full.substring(1); // ".Name" has no namespace
+        }
         int dot = full.lastIndexOf('.');
         String namespace = full.substring(0, Math.max(0, dot));
         path.add("name");
@@ -120,7 +118,7 @@ final class AvroSyntax {
                     + " '.', and at most " + Parsing.MAX_NAME_LENGTH + " characters with the name");
         }
         // The library accepts an enum or a fixed type again if both definitions are equal.
-        if (!checksUses && !defined.add(full) && !kind.equals("enum") && !kind.equals("fixed")) {
+        if (!defined.add(full) && !kind.equals("enum") && !kind.equals("fixed")) {
             throw invalid("the type " + full + " is defined twice: use its name the second time");
         }
         path.removeLast();
@@ -190,9 +188,6 @@ final class AvroSyntax {
     }
 
     private static String fullName(String name, String namespace) {
-        if (name.lastIndexOf('.') == 0) {
-            return name.substring(1);
-        }
         return name.contains(".") || namespace.isEmpty() ? name : namespace + "." + name;
     }
 

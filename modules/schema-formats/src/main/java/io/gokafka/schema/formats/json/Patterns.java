@@ -17,15 +17,18 @@ final class Patterns {
 
     private Patterns() {}
 
+    /** The JDK decides, as in Confluent's registry. */
     static boolean isValid(String regex) {
         if (regex.length() > MAX_LENGTH) {
             return false;
         }
         try {
-            java.util.regex.Pattern.compile(regex);
+            // The empty alternative keeps the JDK from making a search table, which takes quadratic time for a long
+            // literal.
+            java.util.regex.Pattern.compile("|" + regex);
             return true;
         } catch (java.util.regex.PatternSyntaxException e) {
-            return compile(regex).isPresent();
+            return false;
         }
     }
 

@@ -53,6 +53,7 @@ final class AvroComparisonTest {
                 record("{'name':'a','type':'int'},{'name':'next','type':['null','R']}"),
                 record("{'name':'a','type':'long'},{'name':'next','type':['null','R'],'default':null}"),
                 record("{'name':'e','type':{'type':'enum','name':'E','symbols':['C'],'default':'C'}}"),
+                "{'type':'record','name':'z.T','aliases':['.R'],'fields':[{'name':'next','type':['null','T'],'default':null}]}",
                 "{'type':'record','name':'S','aliases':['R'],'fields':[]}");
         List<String> all = new ArrayList<>(simple);
         for (String type : simple) {

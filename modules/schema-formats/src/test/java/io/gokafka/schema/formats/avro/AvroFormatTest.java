@@ -3,6 +3,7 @@ package io.gokafka.schema.formats.avro;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.schema.ParsedSchema;
@@ -11,8 +12,11 @@ import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.tck.schema.SchemaFormatContract;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class AvroFormatTest extends SchemaFormatContract {
@@ -111,8 +115,22 @@ final class AvroFormatTest extends SchemaFormatContract {
     @Test
     void schemasThatOtherRegistriesHoldAreAccepted() {
         String text =
-                "{'type':'record','name':'R','namespace':'my-db.t','fields':[{'name':'a','type':'int','default':null}]}";
+                "{'type':'record','name':'R','namespace':'my-db.t','fields':[{'name':'a','type':'int','default':null},"
+                        + "{'name':'next','type':['R','null'],'default':1}]}";
         assertEquals(json(text), avro(text).text());
+    }
+
+    @Test
+    void longChainOfTypesIsParsedQuickly() {
+        String chain = IntStream.range(1, 12_000)
+                .mapToObj(i -> "{'type':'record','name':'R%d','fields':[{'name':'f','type':'R%d'}]}"
+                        .formatted(i, Math.max(1, i - 1)))
+                .collect(Collectors.joining(",", "[", "]"));
+        assertEquals(
+                json(chain),
+                assertTimeoutPreemptively(
+                        Duration.ofSeconds(30), () -> avro(chain).text()));
+        refused("line 1, column 2: the type 'R' is not defined", "['R'," + record("") + "]");
     }
 
     @Test
