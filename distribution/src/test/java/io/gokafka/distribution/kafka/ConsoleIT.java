@@ -2,8 +2,13 @@ package io.gokafka.distribution.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.nimbusds.jose.util.JSONObjectUtils;
+import io.gokafka.api.schema.WireFormat;
+import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.Image;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -12,13 +17,17 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The console in Chromium; {@code console.js} has the steps. With {@code -Dgokafka.screenshots=FOLDER} it keeps pictures of all pages. */
 @ExtendWith({KafkaCluster.class, SecureCluster.Shared.class})
 class ConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>/ü";
+
+    private static final String LAUNCHER = Image.home().resolve("bin/gokafka").toString();
 
     @BeforeAll
     static void thereIsABrowser() {
@@ -58,6 +67,70 @@ class ConsoleIT {
             assertEquals(List.of("it's live"), Reading.values(Reading.all(kafka, topic + "-new", 1)));
             browse(address, "remove", topic);
         }
+    }
+
+    @Test
+    @Tag("long")
+    void recordThatBlocksAGroupIsDecodedSkippedAndWrittenAgain(Kafka kafka, @TempDir Path folder) throws Exception {
+        String topic = kafka.topic(1);
+        String group = Kafka.name(MARKUP);
+        BrokerNode node = kafka.cluster().node(0);
+        Web web = new Web(node);
+        int id = register(node, topic, "", folder);
+        register(node, topic, ",{'name':'note','type':'string','default':'" + MARKUP + "'}", folder);
+        String records = "topics/" + topic + "/records";
+        for (int i = 0; i < 5; i++) {
+            String order = "{\\'id\\':" + (9007199254740992L + i) + ",\\'item\\':\\'"
+                    + (i % 4 == 0 ? "tea" : "poison " + i + " " + MARKUP) + "\\'}";
+            String misfit = Base64.getEncoder().encodeToString(WireFormat.frame(id, new byte[] {2, 100}));
+            web.json(
+                    "POST",
+                    records,
+                    i == 3
+                            ? "{'valueBase64':'" + misfit + "'}"
+                            : "{'valueSchemaId':" + id + ",'value':'" + order + "'}");
+        }
+        TopicPartition partition = new TopicPartition(topic, 0);
+        String address = "http://" + node.http();
+        try (Admin admin = kafka.admin();
+                var producer = kafka.producer("transactional.id", topic, "transaction.timeout.ms", 600_000)) {
+            Kafka.get(admin.alterConsumerGroupOffsets(group, Map.of(partition, new OffsetAndMetadata(1)))
+                    .all());
+            browse(address, "blocked", topic, group);
+            assertEquals(
+                    3,
+                    Kafka.get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                            .get(partition)
+                            .offset());
+            browse(address, "decoded", topic, LAUNCHER);
+            producer.initTransactions();
+            producer.beginTransaction();
+            Kafka.get(producer.send(new ProducerRecord<>(topic, "open")));
+            browse(address, "limits", topic);
+        }
+    }
+
+    /** Registers an Avro record with some more fields, and returns its id. Single quotes stand for double ones. */
+    private static int register(BrokerNode node, String topic, String fields, Path folder) throws Exception {
+        String schema =
+                "{'type':'record','name':'Order','fields':[{'name':'id','type':'long'},{'name':'item','type':'string'}"
+                        + fields + "]}";
+        Path file = Files.writeString(folder.resolve("order.avsc"), schema.replace('\'', '"'));
+        Child.Result result = Child.run(
+                "",
+                Map.of(),
+                List.of(
+                        LAUNCHER,
+                        "schemas",
+                        "register",
+                        topic + "-value",
+                        file.toString(),
+                        "--bootstrap-server",
+                        node.grpc(),
+                        "--output",
+                        "json"));
+        assertEquals(0, result.exit(), result.output());
+        return JSONObjectUtils.getInt(JSONObjectUtils.parse(result.output()), "id");
     }
 
     @Test

@@ -154,6 +154,71 @@ const scenarios = {
     await see('No such page');
   },
 
+  /** From a lagging group to the decoded record that blocks it, and past that record: once at each width. */
+  async blocked(topic, group) {
+    for (const [width, offset] of [[360, 1], [1400, 2]]) {
+      await page.setViewportSize({ width, height: 900 });
+      await open('Groups', group);
+      await use('link', `${5 - offset} behind in ${topic}-0: show the next record`);
+      await see('The group reads this record next');
+      await see(`"item": "poison ${offset} <img src=x`);
+      await see(`${topic}-value version 1`);
+      if (width === 1400) await inspect('blocked');
+      await use('button', 'Skip this record');
+      await use('button', 'Skip');
+      await see(`stands at offset ${offset + 1} of partition 0`);
+    }
+    await see('do not fit schema');
+    await see('Value, 7 B');
+    await inspect('misfit');
+  },
+
+  /** The download, the copied command and the page have the same records. */
+  async decoded(topic, launcher) {
+    await open('Topics', topic);
+    await type('Filter on fields', 'id > 9007199254740993 and item ~ poison\n');
+    await see('Found 1 in 5 records');
+    assert.deepEqual(await page.locator('mark').allTextContents(), ['"id":9007199254740994', '"item":"poison 2 <img src=x onerror=alert(1)>/ü"']);
+    await use('button', 'Copy as command');
+    const line = (await page.locator('.copied pre').innerText()).replace('gokafka', launcher);
+    const printed = require('child_process').execSync(`${line} --output json`).toString();
+    const [download] = await Promise.all([page.waitForEvent('download'), use('button', 'Download as JSON lines')]);
+    assert.match(printed, /"id":9007199254740994/);
+    assert.equal(require('fs').readFileSync(await download.path(), 'utf8'), printed);
+    await page.goBack();
+    await use('button', 'Offset 1 of partition 0');
+    await use('button', 'Write again');
+    await type('Value', '{"id": 5, "item": "mended"}');
+    await use('button', 'Write');
+    await see('{"id":5,"item":"mended"}');
+    await use('link', 'Schemas');
+    await type('Find a subject', topic);
+    await use('link', `${topic}-value`);
+    await see('Changes from version 1 to 2');
+    await see(/^\+ .*<img src=x/);
+    await inspect('subject');
+  },
+
+  async limits(topic) {
+    await use('link', 'Transactions');
+    await type('Find a transactional id', topic);
+    await use('link', topic);
+    await see('offset 6');
+    await inspect('transaction');
+    await use('button', 'Abort the transaction');
+    await use('button', 'Abort');
+    await see('No transaction is open');
+    await use('link', 'Quotas');
+    await use('button', 'Add quota');
+    await type('Client id', topic);
+    await type('Produce', '10MiB\n');
+    await see('10 MiB/s');
+    await inspect('quotas');
+    await use('button', `Remove the quota of client id '${topic}'`);
+    await use('button', 'Remove');
+    await see('Removed the quota');
+  },
+
   async access(topic, password) {
     await type('User', 'admin');
     await type('Password', 'wrong\n');

@@ -101,7 +101,10 @@ final class ConsumeCommand implements Command {
         checkQueue(target, start);
         LateClient late = new LateClient(connection, invocation, Duration.ofSeconds(30));
         RecordDecoder decoder = new RecordDecoder(late::codec);
-        Predicate<Record> wanted = filter.wanted(group != null, decode ? decoder::decode : _ -> Decoding.PLAIN);
+        Predicate<Record> wanted = filter.wanted(
+                group != null,
+                decode ? decoder::decode : _ -> Decoding.PLAIN,
+                invocation.terminal().err());
         List<OffsetRange> ranges =
                 filter.ranges(start.isPresent() || target.partition().isPresent(), group != null, follow);
         RecordSink sink = sink(invocation, decoder);

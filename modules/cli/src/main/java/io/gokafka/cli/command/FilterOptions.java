@@ -6,6 +6,8 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.search.RecordSearch;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.text.Decoding;
+import io.gokafka.cli.text.Texts;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -45,6 +47,8 @@ final class FilterOptions {
             description = "Print only records whose JSON fields match, as 'customer.country = DE and total > 100'")
     private @Nullable String filter;
 
+    private boolean hasReported;
+
     /** Whether a flag chooses among the records. */
     boolean isSet() {
         return offsets != null || search != null || filter != null;
@@ -67,7 +71,7 @@ final class FilterOptions {
     }
 
     /** The records to print. The search looks at the JSON that {@code decoder} gives, and else at the bytes. */
-    Predicate<Record> wanted(boolean inGroup, Function<byte @Nullable [], Decoding> decoder) {
+    Predicate<Record> wanted(boolean inGroup, Function<byte @Nullable [], Decoding> decoder, PrintStream err) {
         if (search == null && (isRegex || in != RecordSearch.Part.ALL)) {
             throw CliException.usage("--regex and --in belong to --search; give the text to search for");
         }
@@ -79,8 +83,8 @@ final class FilterOptions {
             throw CliException.usage(
                     "with --search or --filter the group would pass records that are not printed; leave out --group");
         }
-        return record ->
-                wanted.test(() -> text(record.key(), decoder), () -> text(record.value(), decoder), record.headers());
+        return record -> wanted.test(
+                () -> text(record.key(), decoder, err), () -> text(record.value(), decoder, err), record.headers());
     }
 
     private RecordSearch compile() {
@@ -92,7 +96,15 @@ final class FilterOptions {
         }
     }
 
-    private static @Nullable String text(byte @Nullable [] bytes, Function<byte @Nullable [], Decoding> decoder) {
-        return decoder.apply(bytes) instanceof Decoding.Json decoded ? decoded.json() : RecordSearch.text(bytes);
+    /** A record that is not printed would not show that it could not be decoded, so the first failure is reported. */
+    private @Nullable String text(
+            byte @Nullable [] bytes, Function<byte @Nullable [], Decoding> decoder, PrintStream err) {
+        Decoding decoding = decoder.apply(bytes);
+        if (decoding instanceof Decoding.Failed failed && !hasReported) {
+            hasReported = true;
+            err.println("gokafka: records that cannot be decoded are searched as bytes; the first: "
+                    + Texts.printable(failed.reason()));
+        }
+        return decoding instanceof Decoding.Json decoded ? decoded.json() : RecordSearch.text(bytes);
     }
 }

@@ -2,7 +2,7 @@
 import { html } from '../lib.js';
 import { path, useApi } from '../api.js';
 import { byteRate, bytes, clock, count, plural, span, visible } from '../format.js';
-import { Chart, Figures, Loaded, Section, Title } from '../ui.js';
+import { Badge, Chart, Figures, Loaded, Section, Title } from '../ui.js';
 import { Table } from '../table.js';
 import { BrokerTable, Moves } from './brokers.js';
 
@@ -22,12 +22,15 @@ function Balance({ activity, left }) {
 function LinkTable({ links }) {
   return html`<${Table} label="Links" rows=${links} columns=${[
     ['Link', link => link.name],
-    ['State', link => (link.attention.length ? 'needs attention' : link.isPaused ? 'paused' : link.promoting ? 'promoting' : 'running')],
+    ['State', link => html`
+      <${Badge} kind=${link.attention.length ? 'warn' : link.isPaused ? 'plain' : ''}>
+        ${link.attention.length ? 'needs attention' : link.isPaused ? 'paused' : link.promoting ? 'promoting' : 'running'}
+      <//>`, 'wide'],
     ['Read-only topics', link => count(link.copies), 'right'],
     ['Promoted', link => count(link.promoted), 'right'],
     ['Lag', link => count(link.lag), 'right'],
     ['Rate', link => byteRate(link.bytesPerSecond), 'right'],
-    ['Time left', link => (link.secondsLeft > 0 ? span(link.secondsLeft) : ''), 'right'],
+    ['Time left', link => span(link.secondsLeft > 0 ? link.secondsLeft : null), 'right'],
   ]} />`;
 }
 
