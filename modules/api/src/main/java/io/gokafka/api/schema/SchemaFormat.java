@@ -10,7 +10,7 @@ import java.util.List;
  * <p><b>Failure.</b> Any text may come from a stranger. A format stays within {@link SchemaLimits}, throws only {@link SchemaException},
  * and never reads a file or an address that a schema names.
  *
- * <p><b>Threading.</b> Safe for use by several threads. A call never blocks, but may compute for a second or so on the largest input.
+ * <p><b>Threading.</b> Safe for use by several threads. A call never blocks, but may compute for some seconds on the largest input.
  * So call a format neither on a virtual thread of a broker, nor on the thread that owns a state.
  */
 public interface SchemaFormat {

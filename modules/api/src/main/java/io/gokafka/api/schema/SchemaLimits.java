@@ -2,7 +2,7 @@ package io.gokafka.api.schema;
 
 import java.util.List;
 
-/** The bounds that every format keeps. Work is counted in steps, not in time, so a busy broker gives the same answer as an idle one. */
+/** The bounds that every format keeps. A comparison counts steps, so a busy broker gives the same answer as an idle one. */
 public final class SchemaLimits {
     /** The longest text of one schema, in characters. */
     public static final int MAX_TEXT_LENGTH = 1 << 20;
@@ -13,7 +13,7 @@ public final class SchemaLimits {
     /** The most characters of a schema and all its references together. */
     public static final int MAX_TOTAL_LENGTH = 4 << 20;
 
-    /** The deepest nesting of a schema's text, of its types, and of a record. */
+    /** The deepest nesting of a schema's text, of the types that are compared, and of a record. */
     public static final int MAX_DEPTH = 200;
 
     /** The most steps of one comparison. A step looks at one pair of types, fields or values. */

@@ -106,7 +106,7 @@ final class ProtobufRecordsTest {
         refused("field card: the text is not UTF-8", () -> decode("0202" + "2a01ff"));
         refused("field extra: the Any holds the type 'b'", () -> decode("0202" + "22050a03612f62"));
         refused("deeper than 100", () -> decode("00" + "1b".repeat(100_000)));
-        refused("more than 500000 values", () -> decode("0202" + "1200".repeat(300_000)));
+        refused("field items: there are more than 500000 values", () -> decode("0202" + "1200".repeat(300_000)));
     }
 
     private static void refused(String expected, Executable conversion) {
