@@ -23,11 +23,6 @@ public interface ShareGroups {
      */
     <T> CompletableFuture<T> whileEmpty(String group, boolean create, Supplier<CompletableFuture<T>> operation);
 
-    /** As {@link #whileEmpty} without an operation: a member may join right afterwards. */
-    default CompletableFuture<Void> requireEmpty(String group, boolean create) {
-        return whileEmpty(group, create, () -> CompletableFuture.completedFuture(null));
-    }
-
     /**
      * Names what deletes a share group's stored offsets and delivery state. Called at most once, while features are installed.
      *

@@ -80,7 +80,11 @@ final class ShareSessionHandler {
         MemberTopics topics = new MemberTopics(services, id.group(), client, "ShareFetch");
         Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged = apply(id, request.partitions(), topics);
         CompletableFuture<Void> released = releaseIfClosed(id, request.sessionEpoch());
-        ShareFetch limited = request.atMost(Math.min(MOST_BYTES, BYTES_OF_BROKER / Math.max(1, sessions.count())));
+        ShareFetch limited = services.kernel()
+                .security()
+                .quotas()
+                .limit(request, client)
+                .atMost(Math.min(MOST_BYTES, BYTES_OF_BROKER / Math.max(1, sessions.count())));
         BlockingHandler<ShareFetch, ShareFetch.Result> fetching = (_, _) -> {
             released.join();
             return new FetchAttempt(services, queues, limited, step, topics, acknowledged).run();

@@ -2,6 +2,7 @@ package io.gokafka.broker.security.quota;
 
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.Quotas;
@@ -83,6 +84,12 @@ public final class ClientQuotas implements Quotas {
             return fetch;
         }
         return fetch.atMost((int) Math.ceil(bucket.rate()));
+    }
+
+    /** The same for a share fetch, whose locks would end while its acknowledgements wait for the quota. */
+    public ShareFetch limit(ShareFetch fetch, RequestContext client) {
+        Bucket bucket = bucketOf(client, QuotaType.CONSUMER_BYTE_RATE);
+        return bucket == null ? fetch : fetch.atMost((int) Math.ceil(bucket.rate()));
     }
 
     private synchronized int take(Bucket bucket, long amount) {

@@ -14,7 +14,6 @@ import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.security.audit.Audit;
@@ -38,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class QuotasTest {
     private final AtomicLong now = new AtomicLong();
     private final Map<QuotaEntity, Map<QuotaType, Double>> set = new HashMap<>();
-    private final Quotas quotas = new ClientQuotas(() -> set, _ -> false, now::get);
+    private final ClientQuotas quotas = new ClientQuotas(() -> set, _ -> false, now::get);
 
     @Test
     void aReservationIsCountedOnlyWithinItsLongestWait() {
@@ -149,6 +148,15 @@ class QuotasTest {
         limit(Optional.empty(), Optional.of("a"), 500);
         assertEquals(OptionalDouble.of(500), quotas.rate(new RequestContext("a", ""), QuotaType.PRODUCER_BYTE_RATE));
         assertEquals(OptionalDouble.empty(), quotas.rate(new RequestContext("b", ""), QuotaType.PRODUCER_BYTE_RATE));
+    }
+
+    @Test
+    void aShareFetchGetsOneSecondOfItsClientsQuota() {
+        set.put(new QuotaEntity(Optional.empty(), Optional.of("a")), Map.of(QuotaType.CONSUMER_BYTE_RATE, 500.0));
+        ShareFetch fetch = new ShareFetch(
+                "g", "m", 0, List.of(), List.of(), Duration.ZERO, 9000, 1, ShareFetch.AcquireMode.RECORD_LIMIT);
+        assertEquals(500, quotas.limit(fetch, new RequestContext("a", "")).maxBytes());
+        assertEquals(9000, quotas.limit(fetch, new RequestContext("b", "")).maxBytes());
     }
 
     @Test
