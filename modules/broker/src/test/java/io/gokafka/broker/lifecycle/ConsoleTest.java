@@ -10,6 +10,8 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatchBuilder;
+import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CreateTopic;
@@ -18,7 +20,9 @@ import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.FindTransactionCoordinator;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.TransactionRef;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
@@ -93,6 +97,11 @@ final class ConsoleTest {
             assertFalse(forward.isEmpty());
             assertEquals(forward.reversed(), read("mixed", query + "&direction=backward"), query);
         }
+        List<String> all = read("mixed", "limit=200");
+        assertEquals(all.subList(all.size() - 5, all.size()), read("mixed", "from=newest&limit=5"));
+        cluster.assertRefused("choose one from 3 to", "GET topics/mixed/records?partition=0&from=1", "");
+        cluster.assertRefused("a time such as", "GET topics/mixed/records?from=-1&partial=true", "");
+        cluster.assertRefused("cursor", "GET topics/mixed/records?cursor=9:0", "");
         JsonObject page = cluster.json("GET topics/mixed/records?partition=0&from=10&limit=2", "");
         assertEquals(List.of("0@10", "0@11"), places(page));
         assertEquals(7, page.get("behind").getAsLong());
@@ -191,10 +200,27 @@ final class ConsoleTest {
         ProducerIdentity producer = new ProducerIdentity(id.producerId(), id.producerEpoch());
         cluster.ask(new JoinTransaction(
                 "payer", producer, List.of(new TopicPartition("paid", 0)), Optional.empty(), false));
+        cluster.produce("paid", 0, TestBatches.plain("before"));
+        RecordBatch open = new RecordBatchBuilder(100)
+                .producer(producer.id(), producer.epoch(), 0)
+                .transactional()
+                .append(TestBatches.TIME, null, new byte[1], List.of())
+                .build();
+        cluster.ask(new Produce(
+                "paid",
+                Optional.empty(),
+                0,
+                Acks.ALL,
+                open,
+                Duration.ofSeconds(20),
+                Optional.of(new TransactionRef("payer", false))));
+        cluster.produce("paid", 0, TestBatches.plain("after"));
+        String committed = "committed=true&direction=backward&limit=1";
+        assertEquals(List.of("0@0"), read("paid", committed));
         Await.until(
                 "it is listed",
                 () -> cluster.json("GET transactions", "").toString().contains("\"ongoing\""));
-        assertTrue(cluster.json("GET transactions/payer", "").toString().contains("\"topic\":\"paid\""));
+        assertTrue(cluster.json("GET transactions/payer", "").toString().contains("\"firstOffset\":1"));
 
         cluster.json("POST transactions/payer/abort", "");
 
@@ -204,6 +230,11 @@ final class ConsoleTest {
                         .get("openMillis")
                         .isJsonNull());
         cluster.assertRefused("no open transaction", "POST transactions/payer/abort", "");
+        Await.until("the marker is there", () -> read("paid", committed).size() > 1);
+        assertEquals(List.of("0@2", "0@0"), read("paid", committed));
+        assertEquals(
+                404,
+                cluster.send("GET transactions/absent", "", "Host: localhost").status());
     }
 
     @Test
