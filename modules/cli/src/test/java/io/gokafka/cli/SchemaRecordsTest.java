@@ -31,7 +31,9 @@ class SchemaRecordsTest {
             new SchemaDefinition(
                     "AVRO", "{\"type\":\"record\",\"name\":\"Order\",\"fields\":[{\"name\":\"n\",\"type\":\"long\"}]}"),
             8,
-            new SchemaDefinition("AVRO", "[\"null\",\"string\"]"));
+            new SchemaDefinition("AVRO", "[\"null\",\"string\"]"),
+            6,
+            new SchemaDefinition("PROTOBUF", "syntax = \"proto3\"; message Order { string item = 1; }"));
 
     private final FakeCluster cluster = new FakeCluster()
             .withTopic("t", 1)
@@ -103,6 +105,13 @@ class SchemaRecordsTest {
         assertEquals(1, result.err().lines().count(), result.err());
         assertTrue(result.err().contains("the value of t-0@0 is written as bytes: no schema"), result.err());
         assertEquals(List.of(new DescribeSchema(9)), cluster.asked(DescribeSchema.class));
+    }
+
+    @Test
+    void protobufOfKafkaJsIsDecodedWithoutMessageIndexes() {
+        ok("", "produce", "t", "\0\0\0\0\6\n\3tea");
+
+        assertEquals("{\"item\":\"tea\"}\n", ok("", "consume", "t", "--decode"));
     }
 
     @Test

@@ -124,7 +124,7 @@ final class SchemaIdCheck implements SchemaCheck {
         }
 
         private String recordName(Use use) {
-            return names.of(schema(use), use.message())
+            return names.of(schema(use), use.message(), () -> used.firstPayload(use))
                     .orElseThrow(() -> refusal(
                             use,
                             strategy(use).text() + " needs the name of an Avro record, a Protobuf message or a JSON"

@@ -123,7 +123,7 @@ final class SchemaIdCheckTest {
     @Test
     void aProtobufRecordIsNamedByItsMessage() {
         String text =
-                "syntax = \"proto2\"; package shop; message A {} message B { message C { optional int32 n = 1; } }";
+                "syntax = \"proto2\"; package shop; message A {} message B { message C { required int32 n = 1; } }";
         ofLeader.put(1, schema(1, new SchemaDefinition("PROTOBUF", text), "shop.B.C", false));
         demands = values(Strategy.RECORD_NAME);
         byte[] nested = WireFormat.frame(1, new byte[] {4, 2, 0, 8, 1});
