@@ -33,3 +33,18 @@ if [ ! -d "$here/target/node_modules/axe-core" ]; then
   npm install --silent --no-audit --no-fund --no-save --prefix "$here/target" kafkajs@2.2.4 playwright-core@1.66.1 axe-core@4.14.1 ||
     echo "NOT INSTALLED: KafkaJS, playwright-core, axe-core. Their tests need them." >&2
 fi
+
+# With --long: the clients of the schema registry, from npm and conda-forge. Debian's confluent-kafka is too old.
+[ "${1-}" = --long ] || exit 0
+clients=$here/target/registry-clients
+if [ ! -d "$clients/node_modules/@kafkajs/confluent-schema-registry" ]; then
+  mkdir -p "$clients"
+  npm install --silent --no-audit --no-fund --no-save --prefix "$clients" \
+    @confluentinc/schemaregistry@1.10.1 @kafkajs/confluent-schema-registry@3.9.0 kafkajs@2.2.4 ||
+    echo "NOT INSTALLED: the registry's clients for JavaScript. Their tests need them." >&2
+fi
+if [ ! -x "$clients/python/bin/python" ]; then
+  command -v micromamba >/dev/null && micromamba create -y -q -p "$clients/python" -c conda-forge python-confluent-kafka=2.14.0 \
+    attrs authlib cachetools certifi fastavro googleapis-common-protos httpx jsonschema orjson protobuf >/dev/null ||
+    echo "NOT INSTALLED: confluent-kafka 2.14 for Python, which comes from conda-forge by micromamba. Its tests need it." >&2
+fi
