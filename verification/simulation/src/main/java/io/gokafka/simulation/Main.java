@@ -15,11 +15,12 @@ public final class Main {
               --threads N      how many seeds run at a time (1)
               --one-partition  simulates one partition with its Raft group instead of whole brokers
               --first-starts   simulates first starts and lost disks, without an operator's command
+              --queues         simulates whole brokers with the workers of a share group
               --keep-going     prints one line for each violation, and goes on
               --trace          prints the events of each seed, also when no rule is broken
             """;
     private static final Set<String> OPTIONS =
-            Set.of("seeds", "first", "threads", "one-partition", "first-starts", "keep-going", "trace");
+            Set.of("seeds", "first", "threads", "one-partition", "first-starts", "queues", "keep-going", "trace");
     private static final long REPORT_NANOS = 10_000_000_000L;
 
     private final long first;
@@ -77,6 +78,9 @@ public final class Main {
     }
 
     private Runs runs() {
+        if (options.containsKey("queues")) {
+            return Runs.ofQueues();
+        }
         if (options.containsKey("first-starts")) {
             return Runs.ofFirstStarts();
         }

@@ -59,6 +59,11 @@ public interface Runs {
         return loaded("SchemaRun");
     }
 
+    /** Whole brokers with the workers of a share group. */
+    static Runs ofQueues() {
+        return loaded("QueueRun");
+    }
+
     private static Runs loaded(String simpleName) {
         ClassLoader loader = new SimulationLoader(
                 Set.of(Runs.class.getName(), Simulation.Result.class.getName(), Violation.class.getName()));

@@ -18,6 +18,8 @@ public final class ClientHistory {
 
     private final Map<OffsetKey, Long> finalOffsets = new HashMap<>();
 
+    private final List<Delivery> deliveries = new ArrayList<>();
+
     record OffsetKey(String group, TopicPartition partition) {}
 
     /** Adds a record outside of transactions. */
@@ -47,6 +49,16 @@ public final class ClientHistory {
     /** Adds such an offset after the client's last transaction has ended; 0 when the group has none. */
     public void finalOffset(String group, TopicPartition partition, long transactionNumber) {
         finalOffsets.put(new OffsetKey(group, partition), transactionNumber);
+    }
+
+    /** Adds a record that a worker of the share group has got. */
+    public void delivered(Delivery delivery) {
+        deliveries.add(delivery);
+    }
+
+    /** All deliveries, in the order in which the workers got them. */
+    public List<Delivery> deliveries() {
+        return deliveries;
     }
 
     Map<OffsetKey, Long> finalOffsets() {

@@ -1,6 +1,8 @@
 package io.gokafka.simulation.cluster;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.consensus.ConsensusContext;
+import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.simulation.kafka.Connection;
 import io.gokafka.simulation.kafka.Dialer;
 import io.gokafka.simulation.runtime.EventLoop;
@@ -35,6 +37,7 @@ final class Cluster {
     private final Map<ApiKeys, CompletableFuture<Machine>> nextRequests = new HashMap<>();
     private Consumer<ConsensusContext> onConsensusStart = _ -> {};
     private int nextNode = OPERATOR + 1;
+    private int clientPorts;
     private int heldRequestsPerMille;
     private final SimulatedSource source = new SimulatedSource(chance);
 
@@ -98,6 +101,22 @@ final class Cluster {
     Optional<BrokerProcess> at(String host) {
         return machines.get(Integer.parseInt(host.substring(host.lastIndexOf('.') + 1)) - 1)
                 .running();
+    }
+
+    /** See {@link io.gokafka.simulation.kafka.LeaderTerms}. */
+    OptionalLong leaderTerm(String host, TopicPartition partition) {
+        return at(host).flatMap(broker -> broker.consensus).stream()
+                .flatMap(consensus -> consensus.replicas().entrySet().stream())
+                .filter(each -> each.getKey().value().startsWith(partition.topic() + "-" + partition.partition() + "."))
+                .map(each -> each.getValue().status())
+                .filter(GroupStatus::isLeader)
+                .mapToLong(status -> status.role().term())
+                .findFirst();
+    }
+
+    /** A port that no other connection has had. */
+    int newClientPort() {
+        return ++clientPorts;
     }
 
     List<Machine> machines() {

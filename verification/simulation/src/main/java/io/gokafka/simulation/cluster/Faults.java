@@ -17,9 +17,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Makes the faults of a scenario. Each fault has a thread that begins and ends the fault, so faults overlap. */
 final class Faults {
-    private static final long LONGEST_GAP_MILLIS = 1_500;
     private static final long REQUEST_NANOS = 8_000_000;
-    private static final List<ApiKeys> WRITES = List.of(ApiKeys.PRODUCE, ApiKeys.TXN_OFFSET_COMMIT, ApiKeys.END_TXN);
+    private static final Aim AT_WRITES =
+            new Aim(List.of(ApiKeys.PRODUCE, ApiKeys.TXN_OFFSET_COMMIT, ApiKeys.END_TXN), Duration.ofMillis(1_500));
     private static final long LONGEST_FAULT_MILLIS = 5_000;
     private static final long BUSY_NANOS = 700_000_000;
     private static final long CLOCK_JUMP_MILLIS = 300_000;
@@ -28,6 +28,15 @@ final class Faults {
 
     private static final int FEWEST_BROKERS = 3;
 
+    /**
+     * When faults begin.
+     *
+     * @param requests most faults begin while a broker serves one of these
+     * @param longestGap between two faults, without the wait for such a request
+     */
+    record Aim(List<ApiKeys> requests, Duration longestGap) {}
+
+    private final Aim aim;
     private final Cluster cluster;
     private final Operator operator;
     private final Scheduler chance;
@@ -38,6 +47,11 @@ final class Faults {
     private boolean changesMembers;
 
     Faults(Cluster cluster, Operator operator) {
+        this(cluster, operator, AT_WRITES);
+    }
+
+    Faults(Cluster cluster, Operator operator, Aim aim) {
+        this.aim = aim;
         this.cluster = cluster;
         this.operator = operator;
         chance = cluster.chance();
@@ -46,7 +60,7 @@ final class Faults {
     /** Begins some faults, one after the other. Some of them may last when the method returns. */
     void make(int count) throws InterruptedException {
         for (int i = 0; i < count; i++) {
-            Thread.sleep(Duration.ofMillis(chance.between(0, LONGEST_GAP_MILLIS)));
+            Thread.sleep(Duration.ofMillis(chance.between(0, aim.longestGap.toMillis())));
             Fault fault = cluster.any(cluster.scenario().faults());
             Machine machine = awaitVictim();
             Story.tell(() -> "FAULT " + fault + " " + machine);
@@ -63,7 +77,8 @@ final class Faults {
         Optional<Machine> busy = Optional.empty();
         if (chance.below(3) > 0) {
             try {
-                busy = Optional.of(cluster.nextRequest(cluster.any(WRITES)).get(1, TimeUnit.SECONDS));
+                busy = Optional.of(
+                        cluster.nextRequest(cluster.any(aim.requests)).get(1, TimeUnit.SECONDS));
                 Thread.sleep(Duration.ofNanos(chance.between(0, REQUEST_NANOS >> chance.below(4))));
             } catch (ExecutionException | TimeoutException e) {
                 Story.tell(() -> "no request to hit");

@@ -1,6 +1,8 @@
 package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Rights;
+import io.gokafka.api.security.Session;
 import io.gokafka.simulation.kafka.Connection;
 import io.gokafka.simulation.runtime.EventLoop;
 import io.gokafka.simulation.runtime.SimulatedProcess;
@@ -8,10 +10,13 @@ import io.gokafka.simulation.runtime.Waits;
 import io.gokafka.simulation.world.Scheduler;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.Cleanups;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
+import io.gokafka.transport.kafka.api.Login;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -30,7 +35,13 @@ final class KafkaConnection implements Connection {
     private final Deque<Exchange> unanswered = new ArrayDeque<>();
     private final Deque<Exchange> unread = new ArrayDeque<>();
     private final Deque<Exchange> inProgress = new ArrayDeque<>();
+    private final Cleanups cleanups = new Cleanups();
+    private final String remote;
+    private Optional<CompletableFuture<?>> longPoll = Optional.empty();
     private long heldUntil;
+    /** The broker has seen that the client has closed the connection. */
+    private boolean hasEnded;
+
     private boolean isReading;
     private boolean isSilent;
     private boolean isClosed;
@@ -52,6 +63,7 @@ final class KafkaConnection implements Connection {
         this.cluster = cluster;
         this.node = node;
         this.broker = broker;
+        remote = "127.0.0.1:" + cluster.newClientPort();
         broker.process().atDeath(this::hangUp);
     }
 
@@ -70,8 +82,30 @@ final class KafkaConnection implements Connection {
         return exchange.atClient;
     }
 
+    @Override
+    public void close() {
+        isClosed = true;
+        isSilent = isSilent
+                || !cluster.send(
+                        node,
+                        broker.machine().node(),
+                        broker.process(),
+                        () -> broker.process().start("kafka-close", this::ended));
+    }
+
+    private void ended() {
+        hasEnded = true;
+        isSilent = true;
+        longPoll.ifPresent(waiting -> waiting.cancel(true));
+        startReading();
+    }
+
     private void arrived(Exchange exchange) {
         unread.add(exchange);
+        startReading();
+    }
+
+    private void startReading() {
         if (!isReading) {
             isReading = true;
             broker.process().start("kafka-reader", this::read);
@@ -90,6 +124,9 @@ final class KafkaConnection implements Connection {
             serve(broker.kafkaPort.get().find(next.request.apiKey()).orElseThrow(), next);
         }
         isReading = false;
+        if (hasEnded) {
+            cleanups.run();
+        }
     }
 
     @SuppressWarnings("unchecked") // an API takes the class of its key
@@ -98,10 +135,15 @@ final class KafkaConnection implements Connection {
         cluster.requestArrives(api.key(), broker.machine());
         Call call = new Call(
                 exchange.version,
-                new RequestContext(client.toString(), "127.0.0.1:1"),
+                new RequestContext(client.toString(), remote),
                 SimulatedPlugins.KAFKA,
-                () -> hangsUp = true);
-        CompletableFuture<?> answered = api.answer((Q) exchange.request, call).handle((answer, fault) -> {
+                () -> hangsUp = true,
+                Rights.ALL,
+                Login.as(Session.ANONYMOUS),
+                cleanups);
+        CompletableFuture<? extends ApiMessage> answering = api.answer((Q) exchange.request, call);
+        longPoll = api.isLongPoll() ? Optional.of(answering) : Optional.empty();
+        CompletableFuture<?> answered = answering.handle((answer, fault) -> {
             if (fault == null) {
                 exchange.atBroker.complete(answer);
             } else {
@@ -124,7 +166,7 @@ final class KafkaConnection implements Connection {
                     unanswered.remove(done);
                     done.atClient.complete(done.atBroker.resultNow());
                 });
-            } else if (done.atBroker.exceptionNow() instanceof ConnectionEndException) {
+            } else if (done.atBroker.isCancelled() || done.atBroker.exceptionNow() instanceof ConnectionEndException) {
                 hangsUp = true;
             } else {
                 EventLoop.current().fail(done.atBroker.exceptionNow());

@@ -139,6 +139,19 @@ final class Operator {
         }
     }
 
+    /** Asks brokers until one does not say that another is the coordinator. */
+    <R extends Response> R askCoordinator(Request<R> request) throws InterruptedException {
+        for (int tries = 1; ; tries++) {
+            try {
+                return ask(request);
+            } catch (RequestException e) {
+                if (e.code() != ErrorCode.NOT_COORDINATOR || tries == 2 * Cluster.MACHINES) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /** A change that is never made fails the run when the cluster has not come to rest in time. */
     void insist(Request<?> request, ErrorCode whenDoneBefore) throws InterruptedException {
         while (true) {

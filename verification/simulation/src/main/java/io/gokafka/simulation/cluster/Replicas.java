@@ -33,7 +33,8 @@ final class Replicas {
     /** The voters of each partition of a coordinator that a broker leads. */
     List<List<BrokerId>> ofCoordinatorsAt(BrokerId broker) {
         return groups.entrySet().stream()
-                .filter(group -> group.getKey().value().matches("__(consumer_offsets|transaction_state).*"))
+                .filter(group ->
+                        group.getKey().value().matches("__(consumer_offsets|transaction_state|share_group_state).*"))
                 .flatMap(group -> Stream.ofNullable(group.getValue().get(broker)))
                 .map(SimulatedConsensus.ReplicaStatus::status)
                 .filter(GroupStatus::isLeader)

@@ -39,6 +39,22 @@ record Scenario(
         changed.put("default-replication-factor", "3");
         return new Scenario(count, 3, faults, contention, isClassicGroup, isCompacted, transactionTimeout, changed);
     }
+
+    /** The same with more settings of the brokers. */
+    Scenario withSettings(Map<String, String> more) {
+        Map<String, String> changed = new TreeMap<>(settings);
+        changed.putAll(more);
+        return new Scenario(
+                brokers,
+                internalReplicas,
+                faults,
+                contention,
+                isClassicGroup,
+                isCompacted,
+                transactionTimeout,
+                changed);
+    }
+
     /** So short that many faults begin a repair. */
     static final Duration REPAIR_AFTER = Duration.ofSeconds(3);
 

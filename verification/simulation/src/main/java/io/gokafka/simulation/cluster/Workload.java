@@ -123,12 +123,13 @@ final class Workload {
         Map<TopicPartition, List<Stored>> logs = new LinkedHashMap<>();
         for (TopicPartition partition :
                 Stream.concat(EVENTS.stream(), LEDGER.stream()).toList()) {
-            logs.put(partition, readAll(partition, deadline));
+            logs.put(partition, readAll(auditor, partition, deadline));
         }
         ExactlyOnce.check(history, logs, offsets);
     }
 
-    private List<Stored> readAll(TopicPartition partition, long deadline) throws InterruptedException {
+    /** The committed records of a partition, once no transaction is open in the partition. */
+    static List<Stored> readAll(Fetcher auditor, TopicPartition partition, long deadline) throws InterruptedException {
         List<Stored> records = new ArrayList<>();
         long offset = 0;
         while (System.nanoTime() < deadline) {

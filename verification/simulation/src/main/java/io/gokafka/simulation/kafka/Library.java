@@ -58,7 +58,7 @@ public enum Library {
         };
     }
 
-    /** The version in which the library speaks an API. Topics are named by their names in all of these versions. */
+    /** The version in which the library speaks an API. Only the APIs of share groups and of consumer groups name topics by their ids. */
     int version(ApiKeys api) {
         boolean java = this == JAVA;
         return switch (api) {
@@ -72,7 +72,8 @@ public enum Library {
             case OFFSET_FETCH -> 7;
             case JOIN_GROUP -> 5;
             case SYNC_GROUP, HEARTBEAT -> 3;
-            case LEAVE_GROUP, CONSUMER_GROUP_HEARTBEAT -> 1;
+            case LEAVE_GROUP, CONSUMER_GROUP_HEARTBEAT, SHARE_GROUP_HEARTBEAT -> 1;
+            case SHARE_FETCH, SHARE_ACKNOWLEDGE -> 2;
             default -> throw new IllegalArgumentException("no simulated client speaks " + api);
         };
     }

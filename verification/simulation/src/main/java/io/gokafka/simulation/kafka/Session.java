@@ -117,9 +117,14 @@ final class Session {
         failuresInARow = 0;
     }
 
+    /** The destination is looked up again before its next request. */
+    void forget(Destination failed) {
+        hosts.remove(failed);
+    }
+
     /** Pauses after a failure, and looks the destination up again afterwards. */
     void backOff(Destination failed) throws InterruptedException {
-        hosts.remove(failed);
+        forget(failed);
         long longest = (long) SHORTEST_BACKOFF_MILLIS << Math.min(MOST_DOUBLINGS, failuresInARow++);
         Thread.sleep(Duration.ofMillis(chance.between(longest / 4, longest)));
     }
@@ -186,6 +191,10 @@ final class Session {
 
     /** The broken rule when a passing fault has led to an error that the library does not retry. */
     Violation givesUp(ApiKeys api, Errors error) {
+        return givesUp(library, api, error);
+    }
+
+    static Violation givesUp(Library library, ApiKeys api, Errors error) {
         return new Violation(SimulatedProcess.current() + " got " + error.name() + " for " + api.name + ", after which "
                 + library + " gives up, raises its epoch or resets its offset");
     }

@@ -1,0 +1,120 @@
+package io.gokafka.simulation.check;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AcknowledgeType;
+import java.util.OptionalLong;
+
+/** One delivery of a record to a worker of a share group, and what the worker did with the record. Times are by {@link System#nanoTime}. */
+public final class Delivery {
+    /** What the worker knows of its acknowledgement. */
+    public enum Outcome {
+        /** The broker has refused the acknowledgement, or the worker has sent none. */
+        NO_EFFECT,
+        UNKNOWN,
+        CONFIRMED
+    }
+
+    /**
+     * The fetch that brought a record.
+     *
+     * @param term the term in which the broker led the partition for the whole fetch; empty when there is no such term
+     */
+    public record Fetch(String worker, TopicPartition partition, OptionalLong term, long sentAt, long answeredAt) {}
+
+    private final Fetch fetch;
+    private final Stored record;
+    private final int count;
+    private long heldUntil;
+    private AcknowledgeType type = AcknowledgeType.RELEASE;
+    private Outcome outcome = Outcome.NO_EFFECT;
+    private long acknowledgedAt;
+    private long answeredAt;
+
+    /** A delivery whose lock may have ended already. {@code count} is the delivery count that the broker has told. */
+    public Delivery(Fetch fetch, Stored record, int count) {
+        this.fetch = fetch;
+        this.record = record;
+        this.count = count;
+        heldUntil = fetch.sentAt;
+    }
+
+    /** The lock lasts at least until this time, unless the worker gives the lock up. */
+    public void lockedUntil(long nanos) {
+        heldUntil = nanos;
+    }
+
+    /** The worker gives its lock up. */
+    public void letGo(long nanos) {
+        heldUntil = Math.min(heldUntil, nanos);
+    }
+
+    /** The worker sends an acknowledgement that ends the lock. */
+    public void acknowledge(AcknowledgeType as, long nanos) {
+        letGo(nanos);
+        type = as;
+        outcome = Outcome.UNKNOWN;
+        acknowledgedAt = nanos;
+    }
+
+    /** The acknowledgement has an answer. */
+    public void answered(Outcome as, long nanos) {
+        outcome = as;
+        answeredAt = nanos;
+    }
+
+    /** The partition of the record. */
+    public TopicPartition partition() {
+        return fetch.partition;
+    }
+
+    /** The record as the worker got it. */
+    public Stored record() {
+        return record;
+    }
+
+    Fetch fetch() {
+        return fetch;
+    }
+
+    int count() {
+        return count;
+    }
+
+    long heldUntil() {
+        return heldUntil;
+    }
+
+    long acknowledgedAt() {
+        return acknowledgedAt;
+    }
+
+    long answeredAt() {
+        return answeredAt;
+    }
+
+    /** Whether the broker has confirmed such an acknowledgement. */
+    public boolean isConfirmed(AcknowledgeType as) {
+        return type == as && outcome == Outcome.CONFIRMED;
+    }
+
+    boolean mayBe(AcknowledgeType as) {
+        return type == as && outcome != Outcome.NO_EFFECT;
+    }
+
+    @Override
+    public String toString() {
+        return "delivery %d of %s-%d@%d to %s (term %d, fetched from %.4f to %.4f s, %s)"
+                .formatted(
+                        count,
+                        fetch.partition.topic(),
+                        fetch.partition.partition(),
+                        record.offset(),
+                        fetch.worker,
+                        fetch.term.orElse(-1),
+                        fetch.sentAt / 1e9,
+                        fetch.answeredAt / 1e9,
+                        acknowledgedAt == 0
+                                ? "not acknowledged"
+                                : "%s at %.4f s: %s".formatted(type, acknowledgedAt / 1e9, outcome));
+    }
+}

@@ -1,0 +1,158 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AcknowledgeType;
+import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.DescribeShareOffsets;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.simulation.check.ClientHistory;
+import io.gokafka.simulation.check.ExactlyOnce;
+import io.gokafka.simulation.check.QueueRules;
+import io.gokafka.simulation.check.Stored;
+import io.gokafka.simulation.kafka.Application;
+import io.gokafka.simulation.kafka.Fetcher;
+import io.gokafka.simulation.kafka.IdempotentWriter;
+import io.gokafka.simulation.kafka.LedgerWriter;
+import io.gokafka.simulation.kafka.Library;
+import io.gokafka.simulation.kafka.QueueWorker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A topic with plain and transactional records, the workers of a share group with {@code read_committed}, and the group's dead-letter topic. */
+final class QueueWorkload {
+    private static final String GROUP = "workers";
+    private static final String TOPIC = "jobs";
+    private static final List<TopicPartition> JOBS =
+            List.of(new TopicPartition(TOPIC, 0), new TopicPartition(TOPIC, 1));
+    private static final TopicPartition DEAD_LETTERS = new TopicPartition("dlq.jobs", 0);
+    private static final int WORKERS = 4;
+    private static final Duration WRITERS_PAUSE = Duration.ofMillis(900);
+    private static final Duration WORKERS_PAUSE = Duration.ofMillis(200);
+    private static final Duration TO_READ_ALL = Duration.ofMinutes(2);
+
+    private final Cluster cluster;
+    private final ClientHistory history = new ClientHistory();
+    private final Map<String, String> settings = new TreeMap<>();
+    private final List<Application> writers;
+    private final List<Application> workers = new ArrayList<>();
+    private final QueueRules rules;
+    private final Fetcher auditor;
+
+    QueueWorkload(Cluster cluster) {
+        this.cluster = cluster;
+        int lockMillis = cluster.any(List.of(300, 800, 2_000));
+        int pauseMillis = cluster.any(List.of(0, 50, 300));
+        int deliveryLimit = cluster.any(List.of(2, 3, 5));
+        settings.put("share.auto.offset.reset", "earliest");
+        settings.put("share.isolation.level", "read_committed");
+        settings.put("share.record.lock.duration.ms", String.valueOf(lockMillis));
+        settings.put("share.delivery.count.limit", String.valueOf(deliveryLimit));
+        settings.put("share.retry.backoff.ms", String.valueOf(pauseMillis));
+        settings.put("share.retry.backoff.max.ms", "1000");
+        settings.put("errors.deadletterqueue.topic.name", DEAD_LETTERS.topic());
+        settings.put("errors.deadletterqueue.copy.record.enable", "true");
+        boolean clocksJump = cluster.scenario().faults().contains(Fault.CLOCK_JUMP);
+        rules = new QueueRules(deliveryLimit, Duration.ofMillis(clocksJump ? 0 : pauseMillis));
+
+        auditor = new Fetcher(Library.JAVA, cluster.newClientNode());
+        writers = List.of(
+                new IdempotentWriter("writer", Library.JAVA, cluster.newClientNode(), history, JOBS.getFirst()),
+                new LedgerWriter(
+                        "ledger",
+                        cluster.any(List.of(Library.values())),
+                        cluster.newClientNode(),
+                        history,
+                        cluster.scenario().transactionTimeout(),
+                        JOBS));
+        QueueWorker.Queue queue = new QueueWorker.Queue(GROUP, TOPIC, Duration.ofMillis(lockMillis));
+        for (int i = 1; i <= WORKERS; i++) {
+            workers.add(new QueueWorker("worker" + i, cluster.newClientNode(), history, queue, cluster::leaderTerm));
+        }
+    }
+
+    void start(Operator operator) throws InterruptedException {
+        operator.createTopic(
+                TOPIC,
+                JOBS.size(),
+                cluster.scenario().isCompacted()
+                        ? Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.1")
+                        : Map.of("retention.ms", "-1"));
+        operator.createTopic(
+                DEAD_LETTERS.topic(), 1, Map.of("retention.ms", "-1", "errors.deadletterqueue.group.enable", "true"));
+        List<AlterTopicConfig.Change> changes = settings.entrySet().stream()
+                .map(each -> new AlterTopicConfig.Change(
+                        each.getKey(), AlterTopicConfig.Operation.SET, Optional.of(each.getValue())))
+                .toList();
+        operator.insist(new AlterGroupConfig(GROUP, changes, false, false), ErrorCode.INVALID_CONFIG);
+        writers.forEach(writer -> writer.start(WRITERS_PAUSE));
+        workers.forEach(worker -> worker.start(WORKERS_PAUSE));
+    }
+
+    /** Stops the writers, lets the workers finish all records, and checks the rules. */
+    void finish(Operator operator) throws InterruptedException {
+        writers.forEach(Application::beCareful);
+        workers.forEach(Application::beCareful);
+        stop(writers);
+        Map<TopicPartition, List<Stored>> logs = new LinkedHashMap<>();
+        for (TopicPartition partition : JOBS) {
+            logs.put(partition, readAll(partition));
+        }
+        ExactlyOnce.check(history, logs, Map.of());
+        ClusterRun.await(() -> unfinished(operator, logs));
+        stop(workers);
+        Set<String> deadLetters =
+                readAll(DEAD_LETTERS).stream().map(Stored::value).collect(Collectors.toSet());
+        rules.check(history.deliveries(), logs, deadLetters);
+    }
+
+    private static void stop(List<Application> applications) throws InterruptedException {
+        applications.forEach(Application::stop);
+        ClusterRun.await(() -> applications.stream()
+                .filter(each -> !each.hasEnded())
+                .findFirst()
+                .map(each -> each + " does not get its answers"));
+    }
+
+    private List<Stored> readAll(TopicPartition partition) throws InterruptedException {
+        return Workload.readAll(auditor, partition, System.nanoTime() + TO_READ_ALL.toNanos());
+    }
+
+    /** Names a partition in which the group's start offset has not passed the last record. */
+    private static Optional<String> unfinished(Operator operator, Map<TopicPartition, List<Stored>> logs)
+            throws InterruptedException {
+        List<QueueFigures> figures;
+        try {
+            figures = operator.askCoordinator(new DescribeShareOffsets(GROUP, Optional.of(JOBS)))
+                    .partitions();
+        } catch (RequestException e) {
+            return Optional.of("the group's offsets are not told: " + e.getMessage());
+        }
+        return figures.stream()
+                .filter(each -> logs.getOrDefault(JOBS.get(each.partition()), List.of()).stream()
+                        .anyMatch(record -> record.offset() >= each.startOffset()))
+                .findFirst()
+                .map(each -> "the workers do not finish their records: " + each);
+    }
+
+    /** How many accepts the brokers have confirmed. */
+    long accepted() {
+        return history.deliveries().stream()
+                .filter(each -> each.isConfirmed(AcknowledgeType.ACCEPT))
+                .count();
+    }
+
+    @Override
+    public String toString() {
+        return settings.toString();
+    }
+}

@@ -1,0 +1,20 @@
+package io.gokafka.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/** A failure names the seed. {@code ./simulate --queues --first SEED --seeds 1} repeats the run and prints its events. */
+class QueueRunTest {
+    private static final int SEEDS = 10;
+
+    @Test
+    void whateverGoesWrongEachRecordEndsAcceptedOrAsADeadLetter() {
+        Runs runs = Runs.ofQueues();
+        long accepted = 0;
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            accepted += runs.run(seed).committed();
+        }
+        assertTrue(accepted > 20L * SEEDS, "records are accepted: " + accepted);
+    }
+}
