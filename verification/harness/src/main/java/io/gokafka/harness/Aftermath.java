@@ -175,16 +175,22 @@ final class Aftermath {
     }
 
     private void noteProblems() {
-        run.problems().unexpected().stream()
-                .filter(p -> !isExplained(p))
-                .forEach(p -> wrong.add(p.client() + " at " + p.at() / 1_000_000 + " ms: " + p.what()));
+        wrong.addAll(wrongOfClients(run, world.cluster()));
+    }
+
+    /** What no client should have seen. */
+    static List<String> wrongOfClients(Run run, Cluster cluster) {
+        return run.problems().unexpected().stream()
+                .filter(p -> !isExplained(p, run, cluster))
+                .map(p -> p.client() + " at " + p.at() / 1_000_000 + " ms: " + p.what())
+                .toList();
     }
 
     /** Clients may be told of disks that a fault had broken then. */
-    private boolean isExplained(Problems.Problem problem) {
+    private static boolean isExplained(Problems.Problem problem, Run run, Cluster cluster) {
         long then = System.nanoTime() - (run.history().now() - problem.at());
         return problem.kind().toLowerCase(Locale.ROOT).contains("storage")
-                && world.cluster().nodes().stream().anyMatch(node -> node.wasExcused(then));
+                && cluster.nodes().stream().anyMatch(node -> node.wasExcused(then));
     }
 
     private List<FinalLog> finalLogs() throws InterruptedException {

@@ -21,6 +21,7 @@ import io.gokafka.harness.workload.Changelog;
 import io.gokafka.harness.workload.ChangelogWorkload;
 import io.gokafka.harness.workload.Ledger;
 import io.gokafka.harness.workload.Librdkafka;
+import io.gokafka.harness.workload.Queues;
 import io.gokafka.harness.workload.Run;
 import io.gokafka.harness.workload.WorkloadPlan;
 import io.gokafka.harness.workload.WorkloadSettings;
@@ -102,6 +103,10 @@ final class Attack {
                             environment.clocks(),
                             victim,
                             what -> history.add(new Event.Fault(history.now(), "faults", what)));
+                    if (options.isQueues()) {
+                        addSpareBroker(world);
+                        return new QueueAttack(options, evidence, world).run();
+                    }
                     return options.isPipeline()
                             ? new PipelineAttack(options, evidence, world, progress).run(environment.root())
                             : attack(world, createTopics(cluster), librdkafka(environment));
@@ -112,9 +117,11 @@ final class Attack {
 
     /** Connect and Streams ask for longer transactions than the clients' workload. */
     private List<String> settings() {
-        return options.isPipeline()
-                ? List.of()
-                : List.of("transaction-max-timeout=" + Ledger.TRANSACTION_TIMEOUT.toSeconds() + "s");
+        List<String> settings = new ArrayList<>(options.isQueues() ? Queues.BROKER_SETTINGS : List.of());
+        if (!options.isPipeline()) {
+            settings.add("transaction-max-timeout=" + Ledger.TRANSACTION_TIMEOUT.toSeconds() + "s");
+        }
+        return settings;
     }
 
     /** @throws IllegalStateException when it is missing, and {@code CI=true} */
@@ -134,12 +141,17 @@ final class Attack {
         return limits.isEmpty() ? "" : ", " + limits;
     }
 
-    private Outcome attack(World world, List<TopicPartition> partitions, Optional<Librdkafka.Program> librdkafka)
-            throws IOException, InterruptedException {
+    /** Under load the spare broker's start could take all the time that the moves have. */
+    private void addSpareBroker(World world) throws IOException {
         if (evidence.schedule().items().stream().anyMatch(item -> item.fault().isPlanned())) {
-            world.ensureSpareBroker(); // under load its start could take all the time that the moves have
+            world.ensureSpareBroker();
             world.cluster().nodes().forEach(world.cluster()::awaitReady);
         }
+    }
+
+    private Outcome attack(World world, List<TopicPartition> partitions, Optional<Librdkafka.Program> librdkafka)
+            throws IOException, InterruptedException {
+        addSpareBroker(world);
         Run run = new Run(addresses(world.cluster()), history, SHORTENED);
         Driver driver =
                 new Driver(world, begins -> history.add(new Event.Disturbance(history.now(), "faults", begins)));

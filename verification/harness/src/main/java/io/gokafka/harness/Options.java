@@ -38,7 +38,7 @@ final class Options {
     @Parameter(
             names = "--workload",
             description =
-                    "who uses the cluster: clients (producers, consumers, groups) or pipeline (Kafka Connect and Kafka Streams)")
+                    "who uses the cluster: clients (producers, consumers, groups), pipeline (Kafka Connect and Kafka Streams) or queues (the workers of a share group)")
     String workload = "clients";
 
     @Parameter(
@@ -132,9 +132,10 @@ final class Options {
         require(rate >= 1 && rate <= 100_000, "--rate must be 1 to 100000, not " + rate);
         require(duration.compareTo(Duration.ofSeconds(1)) >= 0, "--duration must be 1s or more");
         require(
-                workload.equals("clients") || isPipeline(),
-                "--workload must be clients or pipeline, not '" + workload + "'");
+                workload.equals("clients") || isPipeline() || isQueues(),
+                "--workload must be clients, pipeline or queues, not '" + workload + "'");
         require(!isPipeline() || (!dryRun && gaps == 0), "--dry-run and --gaps go with --workload clients only");
+        require(!isQueues() || gaps == 0, "--gaps goes with --workload clients only");
         require(!tls || (!isPipeline() && gaps == 0), "--tls goes with neither --workload pipeline nor --gaps");
         var _ = storage();
         require(
@@ -144,6 +145,10 @@ final class Options {
 
     boolean isPipeline() {
         return workload.equals("pipeline");
+    }
+
+    boolean isQueues() {
+        return workload.equals("queues");
     }
 
     /** What the brokers keep their logs in. */

@@ -34,8 +34,6 @@ final class PipelineAttack {
     private static final Duration COMPACTION = Duration.ofMinutes(2);
     private static final long LOOK_MILLIS = 1_000;
 
-    private record Report(boolean holds, String line, String text) implements Result {}
-
     private final Options options;
     private final Evidence evidence;
     private final World world;
@@ -186,7 +184,7 @@ final class PipelineAttack {
         world.cluster().close();
         wrong.addAll(Aftermath.wrongOfBrokers(driver, world.cluster()));
         String verdict = wrong.isEmpty() ? "held" : "BROKEN, see " + evidence.folder();
-        Result result = new Report(
+        Result result = new Result.Plain(
                 wrong.isEmpty(),
                 "seed " + evidence.seed() + ": " + verdict + "; " + driver.begun() + " faults; " + statistics,
                 String.join(

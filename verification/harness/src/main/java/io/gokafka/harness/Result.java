@@ -1,6 +1,6 @@
 package io.gokafka.harness;
 
-/** What the command tells of a run, with either workload. */
+/** What the command tells of a run, with any workload. */
 interface Result {
     /** Whether every promise was kept. */
     boolean holds();
@@ -10,4 +10,7 @@ interface Result {
 
     /** The report. */
     String text();
+
+    /** A result that has nothing but its texts. */
+    record Plain(boolean holds, String line, String text) implements Result {}
 }

@@ -79,10 +79,11 @@ public final class Scout implements AutoCloseable {
         return metadata().flatMap(Metadata.Result::metadataLeader).flatMap(this::active);
     }
 
-    /** A running coordinator of groups or of transactions. */
+    /** A running coordinator of groups, of transactions or of the state of share groups. */
     Optional<Node> aCoordinator(Random random) {
-        List<Node> leaders = leaders(topic ->
-                topic.name().equals("__consumer_offsets") || topic.name().equals("__transaction_state"));
+        List<Node> leaders =
+                leaders(topic -> List.of("__consumer_offsets", "__transaction_state", "__share_group_state")
+                        .contains(topic.name()));
         return leaders.isEmpty() ? Optional.empty() : Optional.of(leaders.get(random.nextInt(leaders.size())));
     }
 

@@ -1,0 +1,204 @@
+package io.gokafka.harness.workload;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.harness.check.QueueRules.Delivery;
+import io.gokafka.harness.check.QueueRules.Job;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A worker on Kafka's share consumer. Accepts most records, and releases or rejects others. While the run is not calm, the worker also renews its
+ * locks, stalls beyond them, or ends with records in its hands.
+ */
+final class QueueWorker extends Loop {
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final int MOST_RECORDS = 100;
+    private static final Duration BETWEEN_MISHAPS = Duration.ofSeconds(8);
+    /** One record in so many is released by every worker, until the record has used up its deliveries. */
+    private static final int POISON_ONE_IN = 200;
+
+    private record Held(ConsumerRecord<String, String> record, Delivery delivery) {}
+
+    private final Run run;
+    private final Random random;
+    private final Collection<Delivery> deliveries;
+    /** The consumer hands a renewed record out again, which is no new delivery. */
+    private final Map<Job, Delivery> renewed = new HashMap<>();
+
+    private @Nullable KafkaShareConsumer<String, String> consumer;
+    private int consumers;
+    private long nextMishap;
+    /** When the last poll began that has left nothing in the consumer's buffer. */
+    private long drainedAt;
+
+    /** {@code deliveries} is shared by all workers. */
+    QueueWorker(Run run, String name, Random random, Collection<Delivery> deliveries) {
+        super(name, run.problems());
+        this.run = run;
+        this.random = random;
+        this.deliveries = deliveries;
+        planMishap();
+    }
+
+    private void planMishap() {
+        nextMishap = System.nanoTime() + random.nextLong(2 * BETWEEN_MISHAPS.toNanos());
+    }
+
+    @Override
+    void step() throws InterruptedException {
+        try {
+            KafkaShareConsumer<String, String> open = consumer != null ? consumer : open();
+            List<Held> held = poll(open);
+            if (held.isEmpty()) {
+                return;
+            }
+            if (!run.isOver(nextMishap)) {
+                acknowledge(open, held);
+                return;
+            }
+            planMishap();
+            switch (random.nextInt(3)) {
+                case 0 -> crash(held);
+                case 1 -> renew(open, held);
+                default -> {
+                    pause(Queues.LOCK.multipliedBy(3).dividedBy(2));
+                    acknowledge(open, held);
+                }
+            }
+        } catch (RuntimeException e) {
+            end();
+            throw e;
+        }
+    }
+
+    private KafkaShareConsumer<String, String> open() {
+        Map<String, Object> config = KafkaConfigs.client(
+                run.addresses().bootstrap(Protocol.KAFKA, random), name() + "-" + ++consumers, ClientTimes.SHORT);
+        config.put(ConsumerConfig.GROUP_ID_CONFIG, Queues.GROUP);
+        config.put(ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG, "explicit");
+        config.put(ConsumerConfig.SHARE_ACQUIRE_MODE_CONFIG, random.nextBoolean() ? "batch_optimized" : "record_limit");
+        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, MOST_RECORDS);
+        KafkaShareConsumer<String, String> opened =
+                new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        consumer = opened;
+        opened.subscribe(List.of(Queues.TOPIC));
+        return opened;
+    }
+
+    /** The consumer fetches in the background. A record that was not in the buffer at {@link #drainedAt} comes from a fetch that was open then, or from a later fetch. */
+    private List<Held> poll(KafkaShareConsumer<String, String> open) {
+        long begin = run.history().now();
+        long fetchedAfter = drainedAt - ClientTimes.SHORT.request().toNanos();
+        ConsumerRecords<String, String> records = open.poll(POLL);
+        if (records.count() < MOST_RECORDS && renewed.isEmpty()) {
+            drainedAt = begin;
+        }
+        List<Held> held = new ArrayList<>();
+        for (ConsumerRecord<String, String> record : records) {
+            Job job = new Job(new TopicPartition(record.topic(), record.partition()), record.offset(), record.value());
+            int count = record.deliveryCount().orElseThrow();
+            Delivery before = renewed.get(job);
+            if (before != null && before.count() == count) {
+                renewed.remove(job);
+                held.add(new Held(record, before));
+            } else {
+                held.add(new Held(
+                        record,
+                        new Delivery(
+                                name() + "-" + consumers,
+                                job,
+                                count,
+                                fetchedAfter,
+                                run.history().now(),
+                                AcknowledgeType.RELEASE,
+                                Delivery.UNCONFIRMED)));
+            }
+        }
+        return held;
+    }
+
+    private void acknowledge(KafkaShareConsumer<String, String> open, List<Held> held) {
+        List<Delivery> answered = new ArrayList<>();
+        for (Held each : held) {
+            AcknowledgeType answer = decide(each.record.value());
+            open.acknowledge(each.record, answer);
+            answered.add(each.delivery.answered(answer, Delivery.UNCONFIRMED));
+        }
+        List<Integer> confirmed = new ArrayList<>();
+        try {
+            confirmed.addAll(commit(open));
+        } finally {
+            long now = run.history().now();
+            answered.forEach(each -> deliveries.add(
+                    confirmed.contains(each.job().partition().partition()) ? each.answered(each.answer(), now) : each));
+        }
+    }
+
+    private AcknowledgeType decide(String value) {
+        if (Math.floorMod(value.hashCode(), POISON_ONE_IN) == 0 || random.nextInt(20) == 0) {
+            return AcknowledgeType.RELEASE;
+        }
+        return random.nextInt(50) == 0 ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT;
+    }
+
+    /** Returns the partitions whose acknowledgements are confirmed. */
+    private List<Integer> commit(KafkaShareConsumer<String, String> open) {
+        List<Integer> confirmed = new ArrayList<>();
+        for (Map.Entry<TopicIdPartition, Optional<KafkaException>> each :
+                open.commitSync(ClientTimes.SHORT.request()).entrySet()) {
+            each.getValue()
+                    .ifPresentOrElse(
+                            run.problems()::borne,
+                            () -> confirmed.add(each.getKey().partition()));
+        }
+        return confirmed;
+    }
+
+    /** The records are acknowledged after the next poll, which is later than their first lock would have lasted. */
+    private void renew(KafkaShareConsumer<String, String> open, List<Held> held) throws InterruptedException {
+        Duration mostOfTheLock = Queues.LOCK.multipliedBy(2).dividedBy(3);
+        pause(mostOfTheLock);
+        for (Held each : held) {
+            open.acknowledge(each.record, AcknowledgeType.RENEW);
+            Optional.ofNullable(renewed.put(each.delivery.job(), each.delivery)).ifPresent(deliveries::add);
+        }
+        var _ = commit(open);
+        pause(mostOfTheLock);
+    }
+
+    /** A consumer that is closed without any time sends nothing that it has to wait for, and its connections close. */
+    private void crash(List<Held> held) {
+        held.forEach(each -> deliveries.add(each.delivery));
+        end();
+    }
+
+    @Override
+    void end() {
+        deliveries.addAll(renewed.values());
+        renewed.clear();
+        KafkaShareConsumer<String, String> closing = consumer;
+        consumer = null;
+        try {
+            if (closing != null) {
+                closing.close(Duration.ZERO);
+            }
+        } catch (KafkaException e) {
+            run.problems().borne(e);
+        }
+    }
+}
