@@ -29,6 +29,10 @@ final class Cases {
         }
         cases.add(new SteadyCase(2_000, 1_000));
         cases.add(LifeCase.MEMORY_LOADED);
+        for (int partitions : new int[] {1, 12}) {
+            cases.add(new QueueCase(partitions, 4));
+            cases.add(new QueueCase(partitions, 32));
+        }
         cases.add(LifeCase.START);
         cases.add(LifeCase.FAILOVER);
         cases.add(LifeCase.PARTITIONS);

@@ -83,7 +83,7 @@ final class Comparison {
                         "round " + round + " of " + options.rounds() + ": " + contender.title() + ", " + next.title();
                 progress.accept(what);
                 try {
-                    if (!warm && !(next instanceof LifeCase)) {
+                    if (!warm && !(next instanceof LifeCase || next instanceof QueueCase)) {
                         warmUp(turn);
                         warm = true;
                     }

@@ -31,6 +31,7 @@ final class Report {
                 "Consume: CPU seconds of all brokers for a million records");
         PARTS.put("latency: ", "Latency of a record");
         PARTS.put("steady: ", "Keyed records at a steady rate, with a waiting consumer");
+        PARTS.put("queues: ", "Queues: the workers of a share group");
         PARTS.put("life: ", "Memory, start, failure, idle partitions");
     }
 
