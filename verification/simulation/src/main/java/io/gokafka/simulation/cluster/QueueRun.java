@@ -32,13 +32,23 @@ public final class QueueRun implements Runs {
         EventLoop loop = EventLoop.begin(seed);
         story = loop.story()::toString;
         Scenario scenario = Scenario.of(loop.scheduler())
-                .withSettings(Map.of(
-                        "share-topic-partitions", "1",
-                        "offsets-topic-partitions", "1",
-                        "transactions-topic-partitions", "1",
-                        "group-share-session-timeout", "3s",
-                        "group-share-heartbeat-interval", "500ms",
-                        "group-share-min-record-lock-duration", "100ms"));
+                .with(
+                        loop.scheduler().below(4) == 0 ? 4 : 3,
+                        Map.of(
+                                "founding-wait",
+                                "0ms",
+                                "share-topic-partitions",
+                                "1",
+                                "offsets-topic-partitions",
+                                "1",
+                                "transactions-topic-partitions",
+                                "1",
+                                "group-share-session-timeout",
+                                "3s",
+                                "group-share-heartbeat-interval",
+                                "500ms",
+                                "group-share-min-record-lock-duration",
+                                "100ms"));
         Cluster cluster = new Cluster(scenario, ClusterRun.newFolder(), new SimulatedProcess(loop, "operator"));
         QueueWorkload workload = new QueueWorkload(cluster);
         try {

@@ -40,19 +40,12 @@ record Scenario(
         return new Scenario(count, 3, faults, contention, isClassicGroup, isCompacted, transactionTimeout, changed);
     }
 
-    /** The same with more settings of the brokers. */
-    Scenario withSettings(Map<String, String> more) {
+    /** The same with so many brokers, and with more settings. */
+    Scenario with(int count, Map<String, String> more) {
         Map<String, String> changed = new TreeMap<>(settings);
         changed.putAll(more);
         return new Scenario(
-                brokers,
-                internalReplicas,
-                faults,
-                contention,
-                isClassicGroup,
-                isCompacted,
-                transactionTimeout,
-                changed);
+                count, internalReplicas, faults, contention, isClassicGroup, isCompacted, transactionTimeout, changed);
     }
 
     /** So short that many faults begin a repair. */
