@@ -44,6 +44,9 @@ public final class InMemorySource {
     private Optional<SourceException> failure = Optional.empty();
     private long topicsCreated;
 
+    /** A source without topics. */
+    public InMemorySource() {}
+
     /** A new connection. Closing it leaves the data as it is. */
     public Source connect() {
         return new InMemoryConnection(this);
