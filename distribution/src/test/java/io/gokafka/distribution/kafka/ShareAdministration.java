@@ -148,7 +148,7 @@ final class ShareAdministration {
             Kafka.get(admin.alterConsumerGroupOffsets(name, Map.of(queue.first(), new OffsetAndMetadata(0)))
                     .all());
             return List.of(
-                    "poll " + outcome(() -> worker.poll(Kafka.PATIENCE)),
+                    "poll " + outcome(() -> Queue.receive(worker)),
                     "describe " + outcome(queue::describe),
                     "offsets " + outcome(queue::position),
                     "reset "
