@@ -12,7 +12,6 @@ import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.share.OffsetRanges.Span;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
@@ -35,8 +34,8 @@ final class SharePartition {
     /**
      * The settings and the time of one decision.
      *
-     * @param nanos a steady clock, for locks
-     * @param millis the time of day, for the pauses before retries
+     * @param nanos a steady clock, for locks and for the pauses before retries
+     * @param millis the time of day, for the stored end of a pause
      * @param maxRanges no new offsets are acquired while there are so many ranges
      */
     record Moment(ShareGroupConfig config, long nanos, long millis, int maxRanges) {}
@@ -59,8 +58,13 @@ final class SharePartition {
         }
     }
 
-    /** {@code companions} is as in {@link History}. */
-    record Transition(Range range, long companions) {}
+    /**
+     * Offsets with their next state.
+     *
+     * @param companions as in {@link History}
+     * @param dueNanos the range's due time by the steady clock, so that a jump of the wall clock does not change a pause
+     */
+    record Transition(Range range, long companions, long dueNanos) {}
 
     /**
      * The deliveries of a record so far.
@@ -75,7 +79,7 @@ final class SharePartition {
 
     private final OffsetRanges<History> available = new OffsetRanges<>();
     private final Queue<Transition> paused =
-            new PriorityQueue<>(Comparator.comparingLong(each -> each.range().dueTime()));
+            new PriorityQueue<>((one, other) -> Long.signum(one.dueNanos - other.dueNanos));
     private final OffsetRanges<Lock> locks = new OffsetRanges<>();
     private final OffsetRanges<Death> archiving = new OffsetRanges<>();
 
@@ -96,12 +100,10 @@ final class SharePartition {
         retried = state.retried();
         dead = state.dead();
         // The clock of the leader that stored a due time may have been ahead.
-        long latest = now.millis + now.config.maxRetryBackoff().toMillis();
+        long longest = now.config.maxRetryBackoff().toMillis();
         for (Range range : state.ranges()) {
-            long due = Math.min(range.dueTime(), latest);
-            place(new Transition(
-                    new Range(range.firstOffset(), range.lastOffset(), range.stage(), range.deliveryCount(), due),
-                    range.lastOffset() - range.firstOffset() + 1));
+            Duration left = Duration.ofMillis(Math.clamp(range.dueTime() - now.millis, 0, longest));
+            place(new Transition(range, range.lastOffset() - range.firstOffset() + 1, now.nanos + left.toNanos()));
         }
     }
 
@@ -129,7 +131,7 @@ final class SharePartition {
 
     /** The offset to read the log from; empty when nothing can be acquired below {@code readableEnd}. */
     OptionalLong nextOffset(long readableEnd, Moment now) {
-        while (!paused.isEmpty() && paused.element().range.dueTime() <= now.millis) {
+        while (!paused.isEmpty() && paused.element().dueNanos - now.nanos <= 0) {
             makeAvailable(paused.remove());
         }
         if (locked >= now.config.maxRecordLocks() || (available.isEmpty() && ranges() >= now.maxRanges)) {
@@ -139,9 +141,9 @@ final class SharePartition {
         return next < readableEnd ? OptionalLong.of(next) : OptionalLong.empty();
     }
 
-    /** When the first paused record is due, in milliseconds since 1970; {@code Long.MAX_VALUE} when no record is paused. */
-    long nextDueTime() {
-        return paused.isEmpty() ? Long.MAX_VALUE : paused.element().range.dueTime();
+    /** How long it is until the first paused record is due; {@code Long.MAX_VALUE} when no record is paused. */
+    long nanosUntilDue(Moment now) {
+        return paused.isEmpty() ? Long.MAX_VALUE : paused.element().dueNanos - now.nanos;
     }
 
     /**
@@ -275,7 +277,7 @@ final class SharePartition {
             for (Span<Lock> span : locks.within(run.first(), run.last())) {
                 History history = span.value().history;
                 switch (run.type()) {
-                    case GAP, ACCEPT -> transitions.add(move(span, Stage.FINISHED, 0));
+                    case GAP, ACCEPT -> transitions.add(move(span, Stage.FINISHED, Duration.ZERO, now));
                     case REJECT -> transitions.add(kill(span, Stage.REJECTED, now));
                     case RELEASE -> transitions.add(release(span, now.config.backoffAfter(history.count), now));
                     case RENEW -> lock(span.first(), span.last(), member, history, now);
@@ -344,18 +346,22 @@ final class SharePartition {
             return kill(span, Stage.EXHAUSTED, now);
         }
         retried += span.size();
-        return move(span, Stage.AVAILABLE, pause.isZero() ? 0 : now.millis + pause.toMillis());
+        return move(span, Stage.AVAILABLE, pause, now);
     }
 
     private Transition kill(Span<Lock> span, Stage cause, Moment now) {
         dead += span.size();
-        return move(span, now.config.deadLetterTopic().isPresent() ? cause : Stage.FINISHED, 0);
+        return move(span, now.config.deadLetterTopic().isPresent() ? cause : Stage.FINISHED, Duration.ZERO, now);
     }
 
-    private Transition move(Span<Lock> span, Stage stage, long dueTime) {
+    private Transition move(Span<Lock> span, Stage stage, Duration pause, Moment now) {
         unlock(span);
+        long dueTime = pause.isZero() ? 0 : now.millis + pause.toMillis();
         History history = span.value().history;
-        return new Transition(new Range(span.first(), span.last(), stage, history.count, dueTime), history.companions);
+        return new Transition(
+                new Range(span.first(), span.last(), stage, history.count, dueTime),
+                history.companions,
+                now.nanos + pause.toNanos());
     }
 
     private void unlock(Span<Lock> span) {
@@ -397,7 +403,7 @@ final class SharePartition {
     }
 
     private static Transition finished(Span<?> span) {
-        return new Transition(new Range(span.first(), span.last(), Stage.FINISHED, 0, 0), 0);
+        return new Transition(new Range(span.first(), span.last(), Stage.FINISHED, 0, 0), 0, 0);
     }
 
     /** A change is on a majority's disks, and takes effect. Called at most once for each change. */

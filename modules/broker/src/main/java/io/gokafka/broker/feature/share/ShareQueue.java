@@ -17,7 +17,6 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -222,10 +221,8 @@ final class ShareQueue {
         if (!isOpen() || nextOffset(now).isPresent()) {
             return 0;
         }
-        long due = look(SharePartition::nextDueTime);
-        return due == Long.MAX_VALUE
-                ? delayed
-                : Math.min(delayed, TimeUnit.MILLISECONDS.toNanos(Math.max(1, due - now.millis())));
+        long paused = look(partition -> partition.nanosUntilDue(now));
+        return Math.min(delayed, Math.max(1, paused));
     }
 
     void watch(WakeUp fetch) {

@@ -27,6 +27,7 @@ final class SharePartitionTest {
     private ShareGroupConfig config = Moments.config(5, 2000, Duration.ZERO, false);
     private int maxRanges = 10_000;
     private long millis;
+    private long wallClockAheadMillis;
     private long logEnd = 1000;
     private final StoredShare stored = Moments.emptyState();
     private SharePartition partition = new SharePartition(stored.toState(), now());
@@ -137,6 +138,19 @@ final class SharePartitionTest {
     }
 
     @Test
+    void aJumpOfTheWallClockDoesNotChangeAPause() {
+        config = Moments.config(5, 2000, Duration.ofSeconds(1), false);
+        logEnd = 1;
+        acquire("a", 1, true);
+        acknowledge("a", 0, 0, RELEASE);
+        wallClockAheadMillis = 300_000;
+        assertEquals(List.of(), acquire("a", 1, true));
+        wallClockAheadMillis = -300_000;
+        millis += 1000;
+        assertEquals(List.of(new Acquired(0, 0, 2)), acquire("a", 1, true));
+    }
+
+    @Test
     void noMoreRecordsAreLockedThanTheLimit() {
         config = Moments.config(5, 100, Duration.ZERO, false);
         assertEquals(List.of(new Acquired(0, 99, 1)), acquire("a", 500, false));
@@ -218,6 +232,7 @@ final class SharePartitionTest {
     }
 
     private SharePartition.Moment now() {
-        return Moments.at(millis, config, maxRanges);
+        SharePartition.Moment steady = Moments.at(millis, config, maxRanges);
+        return new SharePartition.Moment(config, steady.nanos(), steady.millis() + wallClockAheadMillis, maxRanges);
     }
 }
