@@ -72,7 +72,8 @@ public record ClientConcerns(History history, TransactionSurvey transactions, In
                 Stream.concat(status.attention().stream(), concerns.stream().map(Concern::text))
                         .toList(),
                 status.balance(),
-                status.links());
+                status.links(),
+                status.queues());
     }
 
     private static String counted(List<String> names, String noun) {

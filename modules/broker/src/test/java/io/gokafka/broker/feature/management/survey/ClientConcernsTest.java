@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ListTransactions;
+import io.gokafka.api.request.QueueSummary;
 import io.gokafka.api.request.TransactionState;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
@@ -36,6 +38,23 @@ class ClientConcernsTest {
         assertFalse(grows(100, i -> i < 95 ? i : 0), "caught up at last");
         assertFalse(grows(100, i -> Math.min(i, 60)), "grown long ago");
         assertFalse(grows(100, i -> i < 88 ? i : Double.NaN), "a group that is gone");
+    }
+
+    @Test
+    void statusKeepsItsQueues() {
+        DescribeStatus.Result none = Survey.NONE.status();
+        DescribeStatus.Result status = new DescribeStatus.Result(
+                "cluster",
+                none.brokers(),
+                none.counts(),
+                none.rates(),
+                none.moves(),
+                none.attention(),
+                none.balance(),
+                none.links(),
+                List.of(QueueSummary.of("workers", List.of(), 0)));
+
+        assertEquals(status, ClientConcerns.added(status, List.of()));
     }
 
     @Test
