@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Compression;
@@ -159,6 +160,33 @@ final class ConsoleTest {
                 record.getAsJsonObject("value").get("hits").toString());
         assertTrue(record.get("headers").toString().contains("gA=="));
         cluster.assertRefused("not Base64", "POST topics/binary/records", "{'valueBase64':'?'}");
+    }
+
+    @Test
+    void headerNameMayBeEmpty() {
+        create("nameless", 1);
+
+        cluster.json("POST topics/nameless/records", "{'value':'v','headers':[{'name':'','value':'x'}]}");
+
+        assertEquals("", firstHeader("nameless", 1).get("name").getAsString());
+        cluster.assertRefused("is missing", "POST topics/nameless/records", "{'value':'v','headers':[{'value':'x'}]}");
+    }
+
+    @Test
+    void truncatedHeaderNameIsMarked() {
+        create("named", 1);
+        String name = "n".repeat(3000);
+        cluster.json("POST topics/named/records", "{'value':'v','headers':[{'name':'" + name + "'}]}");
+
+        assertEquals(new JsonPrimitive(true), firstHeader("named", 200).get("cut"));
+        JsonObject whole = firstHeader("named", 1);
+        assertEquals(new JsonPrimitive(false), whole.get("cut"));
+        assertEquals(name, whole.get("name").getAsString());
+    }
+
+    private JsonObject firstHeader(String topic, int limit) {
+        JsonObject step = cluster.json("GET topics/" + topic + "/records?limit=" + limit, "");
+        return objects(objects(step, "records").getFirst(), "headers").getFirst();
     }
 
     @Test

@@ -4,7 +4,7 @@ import { isCut } from './content.js';
 import { isSearch, loadWhole, offsetsOf } from './scan.js';
 
 export const isWhole = record =>
-  record.headers.length === record.headerCount && ![record.key, record.value, ...record.headers.map(header => header.value)].some(isCut);
+  record.headers.length === record.headerCount && ![record.key, record.value, ...record.headers.flatMap(header => [header, header.value])].some(isCut);
 
 /** A record with all of its bytes. Throws if the API cannot give them all. */
 export async function whole(topic, listed) {

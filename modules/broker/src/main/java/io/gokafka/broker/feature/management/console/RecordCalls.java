@@ -77,7 +77,8 @@ final class RecordCalls {
                 value,
                 fields.objects("headers").stream()
                         .map(header -> new Header(
-                                header.required("name"), bytes(header, "value").orElse(null)))
+                                header.exact("name").orElseThrow(() -> Fields.invalid("'name' is missing")),
+                                bytes(header, "value").orElse(null)))
                         .toList()));
         return new Written(
                 partition,

@@ -57,8 +57,8 @@ record RecordView(
             Optional<Integer> version,
             Optional<String> message) {}
 
-    /** A header; {@code hits} are in its name. */
-    record Named(String name, Optional<Bytes> value, List<TextSearch.Hit> hits) {}
+    /** A header; {@code hits} are in its name, and {@code cut} says whether only the beginning of the name is here. */
+    record Named(String name, Optional<Bytes> value, List<TextSearch.Hit> hits, boolean cut) {}
 
     /** The beginning of some bytes. */
     private record Shown(String text, boolean base64, int size, boolean cut, String searched) {
@@ -101,7 +101,8 @@ record RecordView(
     }
 
     private static Named header(Header header, RecordSearch search, int room) {
-        String name = header.key().length() > room ? header.key().substring(0, room) + "..." : header.key();
+        boolean cut = header.key().length() > room;
+        String name = cut ? header.key().substring(0, room) + "..." : header.key();
         return new Named(
                 name,
                 Optional.ofNullable(header.value())
@@ -111,7 +112,8 @@ record RecordView(
                                 Optional.empty(),
                                 search.hits(Part.HEADERS, shown.searched()),
                                 List.of())),
-                search.hits(Part.HEADERS, name));
+                search.hits(Part.HEADERS, name),
+                cut);
     }
 
     private static Optional<Bytes> bytes(RecordDecoder.Content content, Part part, RecordSearch search, int room) {
