@@ -14,6 +14,7 @@ export function GroupPosition({ topic, query, scan, children }) {
   const row = data?.items[0];
   const isOnPage = row?.next != null && scan.low && !isSearch(query) && offsetsOf(scan.low).get(row.partition) <= row.next;
   const record = isOnPage ? scan.records.find(each => each.offset >= row.next) : undefined;
+  const isPassed = isOnPage && !record && row.lag > 0 && offsetsOf(scan.high).get(row.partition) >= row.next + row.lag;
   return html`
     <${Problem} error=${error} />
     ${row?.next != null && html`
@@ -21,9 +22,10 @@ export function GroupPosition({ topic, query, scan, children }) {
         <p class="grow" role="status">
           Group <a href=${path`#/groups/${group}`}>${visible(group)}</a> stands at offset ${row.next} of partition ${row.partition}${row.lag === 0
             ? ', and has read all records.' : row.lag ? `, with a lag of ${plural(row.lag, 'record')}.` : '.'}
+          ${isPassed && ' No record is left to read: the lag counts only transaction markers or deleted records.'}
         </p>
         ${record && html`<${Skip} topic=${topic} group=${group} record=${record} reader=${row.clientId} />`}
-        ${!record && !scan.busy && row.lag > 0 && html`<a href=${recordLink(topic, row.partition, row.next, group)}>Show that record</a>`}
+        ${!record && !isPassed && !scan.busy && row.lag > 0 && html`<a href=${recordLink(topic, row.partition, row.next, group)}>Show that record</a>`}
       </div>`}
     ${children(record)}`;
 }

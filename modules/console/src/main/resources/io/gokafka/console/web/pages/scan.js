@@ -79,6 +79,12 @@ export function useScan(topic, query) {
   };
 }
 
+/** A partition that could not be read in the first step of a page begins at the cursor of the first step that has read it. */
+function firstCursor(known, { began }) {
+  const places = began.split(',');
+  return known ? known.split(',').map((place, i) => (place.endsWith('?') ? places[i] : place)).join(',') : began;
+}
+
 const advanced = (before, step, backward) => ({
   ...before,
   error: null,
@@ -88,8 +94,8 @@ const advanced = (before, step, backward) => ({
   undecoded: before.undecoded + step.undecoded,
   found: before.found + step.records.length,
   ...(backward
-    ? { low: step.cursor, high: before.high ?? step.began, older: step.left, newer: before.newer ?? step.behind, records: [...step.records.toReversed(), ...before.records] }
-    : { low: before.low ?? step.began, high: step.cursor, older: before.older ?? step.behind, newer: step.left, records: [...before.records, ...step.records].slice(-KEPT) }),
+    ? { low: step.cursor, high: firstCursor(before.high, step), older: step.left, newer: before.newer ?? step.behind, records: [...step.records.toReversed(), ...before.records] }
+    : { low: firstCursor(before.low, step), high: step.cursor, older: before.older ?? step.behind, newer: step.left, records: [...before.records, ...step.records].slice(-KEPT) }),
 });
 
 /** The offsets of a cursor by partition, without the partitions that could not be read. */
