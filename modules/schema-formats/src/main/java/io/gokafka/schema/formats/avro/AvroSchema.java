@@ -35,10 +35,12 @@ final class AvroSchema implements ParsedSchema {
         // Defaults stay unchecked, as in Confluent's registry, where many schemas have a wrong one.
         Schema.Parser parser = new Schema.Parser(new RecursiveTypes(defined)).setValidateDefaults(false);
         for (ReferencedSchema reference : references) {
-            Parsing.inReference(reference.name(), () -> parser.parseInternal(checked(reference.text(), defined)));
+            Parsing.inReference(
+                    reference.name(),
+                    () -> Parsing.guarded(() -> parser.parseInternal(checked(reference.text(), defined, true))));
         }
         Set<String> referenced = Set.copyOf(defined);
-        Schema schema = parser.parseInternal(checked(source, defined));
+        Schema schema = parser.parseInternal(checked(source, defined, false));
         String text = print(
                 schema,
                 parser.getTypes().values().stream()
@@ -49,9 +51,9 @@ final class AvroSchema implements ParsedSchema {
         return new AvroSchema(schema, text, references);
     }
 
-    private static String checked(String source, Set<String> defined) {
+    private static String checked(String source, Set<String> defined, boolean isReference) {
         JsonNode tree = JsonReader.schema(source);
-        AvroSyntax.check(source, tree, defined);
+        AvroSyntax.check(source, tree, defined, isReference);
         return source;
     }
 

@@ -18,14 +18,16 @@ final class AvroSyntax {
             Set.of("null", "boolean", "int", "long", "float", "double", "bytes", "string");
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{Nd}_]*");
 
-    /** Avro before 1.12 did not check namespaces, so schemas with hyphens in them are in use. */
-    private static final Pattern NAMESPACE = Pattern.compile("[\\p{L}\\p{Nd}_.-]*");
+    /** Avro before 1.12 did not check namespaces. Debezium puts hyphens into them, and Java's reflection dollar signs. */
+    private static final Pattern NAMESPACE = Pattern.compile("[\\p{L}\\p{Nd}_.$-]*");
 
     private final String text;
     private final Set<String> defined;
+    private final boolean isReference;
     private final List<String> path = new ArrayList<>();
 
-    private AvroSyntax(String text, Set<String> defined) {
+    private AvroSyntax(String text, Set<String> defined, boolean isReference) {
+        this.isReference = isReference;
         this.text = text;
         this.defined = defined;
     }
@@ -34,9 +36,10 @@ final class AvroSyntax {
      * Checks one text.
      *
      * @param defined the full names of the referenced types; gets the names that this text defines
+     * @param isReference whether the text may repeat a record of another reference, as the schemas of generated classes do
      */
-    static void check(String text, JsonNode tree, Set<String> defined) {
-        new AvroSyntax(text, defined).type(tree, "");
+    static void check(String text, JsonNode tree, Set<String> defined, boolean isReference) {
+        new AvroSyntax(text, defined, isReference).type(tree, "");
     }
 
     /** Returns the name by which a union tells the type from its other branches. */
@@ -117,8 +120,8 @@ final class AvroSyntax {
             throw invalid("the namespace '" + Words.clip(namespace) + "' is not allowed: use letters, digits, '_' and"
                     + " '.', and at most " + Parsing.MAX_NAME_LENGTH + " characters with the name");
         }
-        // The library accepts an enum or a fixed type again if both definitions are equal.
-        if (!defined.add(full) && !kind.equals("enum") && !kind.equals("fixed")) {
+        // The library accepts a type again only if both definitions are equal.
+        if (!defined.add(full) && !isReference && !kind.equals("enum") && !kind.equals("fixed")) {
             throw invalid("the type " + full + " is defined twice: use its name the second time");
         }
         path.removeLast();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +45,9 @@ final class ObjectRules {
     void check() {
         Set<String> writerNames = new LinkedHashSet<>();
         writes.parts().forEach(part -> writerNames.addAll(part.map(PROPERTIES).keySet()));
+        writes.parts().stream()
+                .filter(part -> part.singles.containsKey(UNEVALUATED))
+                .forEach(part -> writerNames.addAll(new TreeSet<>(declared(part).names())));
         findings.step(writerNames.size() / 8);
         Set<String> names = new LinkedHashSet<>(reader.map(PROPERTIES).keySet());
         if (!reader.map(PATTERNS).isEmpty() || !rest(reader).acceptsAll()) {

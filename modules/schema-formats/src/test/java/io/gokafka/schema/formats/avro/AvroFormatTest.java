@@ -96,6 +96,30 @@ final class AvroFormatTest extends SchemaFormatContract {
     }
 
     @Test
+    void referencesMayDefineTheSameRecordAsGeneratedCodeDoes() {
+        String event = "{'type':'record','name':'%s','fields':[{'name':'by','type':%s}]}";
+        var paid = new ReferencedSchema("Paid", json(event.formatted("Paid", CUSTOMER.text())));
+        var sent = new ReferencedSchema("Sent", json(event.formatted("Sent", CUSTOMER.text())));
+        ParsedSchema events = avro("['Paid','Sent']", paid, sent);
+        String record = json("{'Sent':{'by':{'name':'Ada'}}}");
+        assertEquals(json("['Paid','Sent']"), events.normalized().text());
+        assertEquals(
+                record, events.decode(events.encode(record, Optional.empty())).json());
+
+        var other = new ReferencedSchema("Sent", sent.text().replace("string", "int"));
+        String message = String.valueOf(
+                assertThrows(SchemaException.InvalidSchema.class, () -> avro("['Paid','Sent']", paid, other))
+                        .getMessage());
+        assertTrue(message.contains("'Sent'") && message.contains("crm.Customer"), message);
+    }
+
+    @Test
+    void namespaceOfANestedJavaClassIsAccepted() {
+        String text = "{'type':'record','name':'Line','namespace':'shop.Order$','fields':[]}";
+        assertEquals(json(text), avro(text).text());
+    }
+
+    @Test
     void mistakeHasItsPlace() {
         refused("line 2, column 20: the type 'strng' is not defined", record("\n{'name':'a','type':'strng'}"));
         refused("line 2, column 1: the attribute \"type\" is missing", record("\n{'name':'a'}"));

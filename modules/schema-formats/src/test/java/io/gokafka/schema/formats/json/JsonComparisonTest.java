@@ -142,6 +142,15 @@ final class JsonComparisonTest {
     }
 
     @Test
+    void aPropertyThatOnlyAConditionDeclaresCannotBeRemoved() {
+        String conditional = "{" + V2020 + "'if':{'required':['a']},'then':%s,'unevaluatedProperties':false}";
+        narrower(
+                conditional.formatted("{'properties':{'a':{}}}"),
+                conditional.formatted("{'properties':{'a':{},'b':{}}}"),
+                "$.b PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL");
+    }
+
+    @Test
     void onlyAPropertyWithADefaultMayBecomeRequired() {
         narrower(object("'a':" + STRING, "'required':['a']"), object("'a':" + STRING), "$.a REQUIRED_ATTRIBUTE_ADDED");
         change(object("", CLOSED), object("'a':{'type':'string','default':''}", CLOSED, "'required':['a']"));
