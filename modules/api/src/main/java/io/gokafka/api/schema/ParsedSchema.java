@@ -27,6 +27,14 @@ public interface ParsedSchema {
      */
     String identity();
 
+    /**
+     * As {@link #identity}, but also equal for a text that a client has parsed and printed in an order of its own. Protobuf schemas with
+     * one such digest may have their nested messages at other positions, so the digest must not choose the id of a record.
+     */
+    default String unorderedIdentity() {
+        return identity();
+    }
+
     /** The schema for {@code normalize=true}: what has no meaningful order is sorted. Both schemas read and write the same records. */
     ParsedSchema normalized();
 
@@ -47,6 +55,15 @@ public interface ParsedSchema {
     /** The full names of the messages that a record can be, with the default first. Empty for a format that has no such choice. */
     default List<String> messageNames() {
         return List.of();
+    }
+
+    /**
+     * Which of {@link #messageNames} a record is. Only the bytes that name the message need to be there.
+     *
+     * @throws SchemaException.InvalidData when the bytes name no message of the schema
+     */
+    default Optional<String> messageName(byte[] payload) {
+        return Optional.empty();
     }
 
     /**

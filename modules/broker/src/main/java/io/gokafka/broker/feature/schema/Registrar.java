@@ -8,7 +8,7 @@ import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaConflict;
-import io.gokafka.broker.feature.schema.decision.Candidate;
+import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.broker.feature.schema.decision.Capacity;
 import io.gokafka.broker.feature.schema.decision.Comparisons;
 import io.gokafka.broker.feature.schema.decision.Queries;
@@ -22,6 +22,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -78,10 +79,37 @@ record Registrar(SchemaParser parser, Capacity capacity, int recoveries, Instant
 
     FindSchemaVersion.Result find(FindSchemaVersion request, Registry registry, RequestContext client)
             throws InterruptedException {
-        Candidate candidate = parser.parse(
-                        request.schema(), registry.read(state -> Queries.resolve(state, request)), client)
-                .candidate();
-        return registry.read(state -> Queries.find(state, request, candidate));
+        SchemaParser.Parsed parsed =
+                parser.parse(request.schema(), registry.read(state -> Queries.resolve(state, request)), client);
+        try {
+            return registry.read(state -> Queries.find(state, request, parsed.candidate()));
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNKNOWN_SCHEMA
+                    || !request.includeDeleted()
+                    || !request.schema().type().equals(SchemaDefinition.PROTOBUF)) {
+                throw e;
+            }
+            return findInAnyOrder(request.subject(), parsed, registry, client).orElseThrow(() -> e);
+        }
+    }
+
+    /**
+     * Confluent's Java deserializers, as in Kafka Connect, fetch a text by its id, print the text in their own order, and look its version
+     * up among the deleted versions too. Serializers look their id up without deleted versions, so no record gets its id from here.
+     */
+    private Optional<FindSchemaVersion.Result> findInAnyOrder(
+            String subject, SchemaParser.Parsed parsed, Registry registry, RequestContext client)
+            throws InterruptedException {
+        String wanted = parser.unorderedIdentity(parsed.schema(), client);
+        long deadline = deadline();
+        for (Queries.Held held : registry.read(state -> Queries.similar(state, subject, parsed.candidate()))) {
+            checkTime(deadline);
+            if (wanted.equals(parser.unorderedIdentity(held.schema(), client))) {
+                return Optional.of(new FindSchemaVersion.Result(
+                        held.version(), held.schema().definition()));
+            }
+        }
+        return Optional.empty();
     }
 
     CheckSchema.Result check(CheckSchema request, Registry registry, RequestContext client)

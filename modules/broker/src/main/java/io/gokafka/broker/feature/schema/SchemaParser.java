@@ -95,6 +95,19 @@ final class SchemaParser {
         });
     }
 
+    /** See {@link ParsedSchema#unorderedIdentity}. */
+    String unorderedIdentity(ParsedSchema schema, RequestContext client) {
+        return compute(client, schema::unorderedIdentity);
+    }
+
+    /** The same for a stored schema. */
+    String unorderedIdentity(StoredSchema stored, RequestContext client) {
+        return compute(
+                client,
+                () -> parsed(stored.id(), stored.definition(), stored.dependencies())
+                        .unorderedIdentity());
+    }
+
     /** The text for {@code format=serialized}. */
     String serialized(DescribeSchema.Result stored, RequestContext client) {
         return compute(

@@ -8,11 +8,13 @@ import io.gokafka.api.request.DeleteSubject;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeSchemaSettings;
 import io.gokafka.api.request.DescribeSchemaVersion;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FindSchemaVersion;
 import io.gokafka.api.request.ListSchemaVersions;
 import io.gokafka.api.request.ListSchemas;
 import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.RegisterSchema;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.request.SchemaVersion;
@@ -81,7 +83,15 @@ final class SchemaRules {
         }
         return who.ask(new FindSchemaVersion(request.subject(), request.schema(), request.normalize(), false))
                 .thenApply(found -> new RegisterSchema.Result(found.version(), found.schema(), false))
-                .exceptionallyCompose(_ -> who.change(right, request));
+                .exceptionallyCompose(failure ->
+                        hasNoLeader(failure) ? CompletableFuture.failedFuture(failure) : who.change(right, request));
+    }
+
+    /** The look-up has waited for a leader already. A second wait would outlast the client's timeout. */
+    private static boolean hasNoLeader(Throwable failure) {
+        return failure.getCause() instanceof RequestException refused
+                && List.of(ErrorCode.NO_LEADER, ErrorCode.UNAVAILABLE, ErrorCode.TIMEOUT)
+                        .contains(refused.code());
     }
 
     /** A subject's level is no secret from those who may see the subject: listings show the level too. */

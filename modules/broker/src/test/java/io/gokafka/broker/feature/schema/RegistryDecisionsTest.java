@@ -204,6 +204,39 @@ final class RegistryDecisionsTest {
     }
 
     @Test
+    void anImportUsesAnIdAgainAfterNormalizationWasTurnedOn() {
+        SchemaDefinition unsorted = new SchemaDefinition("JSON", "{\"type\":\"string\",\"title\":\"A\"}");
+        registry.setMode(SchemaSettings.REGISTRY, SchemaMode.IMPORT);
+        registry.ask(new RegisterSchema("first", unsorted, false, 7, 1));
+        registry.ask(new AlterSchemaConfig(SchemaSettings.REGISTRY, Optional.empty(), Optional.of(true), false));
+
+        assertEquals(unsorted, registry.ask(imported(unsorted, 7, 1)).schema());
+    }
+
+    /** Confluent's Java client prints the fields first, then the oneofs, then the nested messages. */
+    @Test
+    void aReaderFindsTheVersionOfAProtobufTextThatItHasPrintedAgain() {
+        String nested = "message Line {}";
+        String oneof = "oneof pay { bool cash = 1; }";
+        String map = "map<string, Line> lines = 2;";
+        SchemaVersion version = registry.register(ORDERS, protobuf(nested + oneof + map));
+        registry.register(ORDERS, protobuf(nested + oneof + map + "string note = 3;"));
+        SchemaDefinition printed = protobuf(map + oneof + nested);
+
+        assertEquals(
+                version,
+                registry.ask(new FindSchemaVersion(ORDERS, printed, false, true))
+                        .version());
+        refused(ErrorCode.UNKNOWN_SCHEMA, new FindSchemaVersion(ORDERS, protobuf(map + nested), false, true));
+        // Line has another position here, so a writer must not get the id.
+        refused(ErrorCode.UNKNOWN_SCHEMA, new FindSchemaVersion(ORDERS, printed, false, false));
+    }
+
+    private static SchemaDefinition protobuf(String members) {
+        return new SchemaDefinition("PROTOBUF", "syntax = \"proto3\"; message Order {" + members + "}");
+    }
+
+    @Test
     void theLastIdIsNotFollowedByANegativeOne() {
         registry.setMode(ORDERS, SchemaMode.IMPORT);
         registry.ask(imported(avro("A"), Integer.MAX_VALUE, 1));

@@ -20,6 +20,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
@@ -28,18 +29,24 @@ import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.config.LineFormat;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.security.access.GuardedRequests;
 import io.gokafka.broker.security.audit.Audit;
+import io.gokafka.broker.security.audit.AuditFile;
 import io.gokafka.tck.consensus.Await;
+import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SchemaRulesTest {
     private static final RequestContext ANN =
@@ -114,17 +121,41 @@ final class SchemaRulesTest {
                 Await.result(guarded.submit(new ListSchemas("", false, false, texts.next()), ANN)));
     }
 
+    @Test
+    void anAuditedRegistrationWaitsOnlyOnceForALeader(@TempDir Path folder) {
+        List<Request<?>> asked = new ArrayList<>();
+        Requests leaderless = new Requests() {
+            @Override
+            public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+                asked.add(request);
+                return CompletableFuture.failedFuture(new RequestException(ErrorCode.NO_LEADER, "no leader"));
+            }
+        };
+        try (AuditFile file = new AuditFile(folder.resolve("audit.log"), LineFormat.TEXT)) {
+            Audit audit = new Audit(Optional.of(file), InstantSource.system());
+            Requests guarded = guarded(leaderless, audit, allow(Operation.WRITE, "own"));
+
+            assertEquals(
+                    ErrorCode.NO_LEADER,
+                    failure(guarded, new RegisterSchema("own", avro("A"))).code());
+        }
+        assertEquals(1, asked.size());
+    }
+
     private static Acl allow(Operation operation, String pattern) {
         return Acl.allow("ann", operation, ResourceType.SUBJECT, pattern);
     }
 
     private Requests guarded(Acl... acls) {
+        return guarded(registry, new Audit(Optional.empty(), InstantSource.system()), acls);
+    }
+
+    private static Requests guarded(Requests broker, Audit audit, Acl... acls) {
         List<Acl> all = List.of(acls);
         FeatureRules rules = new FeatureRules();
         SchemaRules.addTo(rules);
-        Authorizer authorizer = new Authorizer(
-                SecurityMode.REQUIRED, Set.of(), () -> all, new Audit(Optional.empty(), InstantSource.system()));
-        return new GuardedRequests(registry, authorizer, rules, new TopicIndex(), false, _ -> false);
+        Authorizer authorizer = new Authorizer(SecurityMode.REQUIRED, Set.of(), () -> all, audit);
+        return new GuardedRequests(broker, authorizer, rules, new TopicIndex(), false, _ -> false);
     }
 
     private static String denied(Requests guarded, Request<?> request) {

@@ -35,12 +35,14 @@ final class ProtoPrinter {
     private final Options options;
     private final Syntax syntax;
     private final boolean sorts;
+    private final boolean keepsPositions;
     private int indent;
 
-    private ProtoPrinter(FileDescriptor file, boolean sorts) {
+    private ProtoPrinter(FileDescriptor file, boolean sorts, boolean keepsPositions) {
         this.options = new Options(file);
         this.syntax = Syntax.of(file);
         this.sorts = sorts;
+        this.keepsPositions = keepsPositions;
     }
 
     /**
@@ -49,7 +51,14 @@ final class ProtoPrinter {
      * @param sorts whether imports, fields, enums, their values and reservations are sorted
      */
     static String print(FileDescriptor file, boolean sorts) {
-        ProtoPrinter printer = new ProtoPrinter(file, sorts);
+        ProtoPrinter printer = new ProtoPrinter(file, sorts, true);
+        printer.file(file);
+        return printer.text.toString();
+    }
+
+    /** A sorted text with the nested messages behind all fields. The messages may get other positions, so the text is only for comparing. */
+    static String printUnordered(FileDescriptor file) {
+        ProtoPrinter printer = new ProtoPrinter(file, true, false);
         printer.file(file);
         return printer.text.toString();
     }
@@ -294,10 +303,13 @@ final class ProtoPrinter {
                     .filter(field -> isMap(field) || isGroup(field))
                     .map(FieldDescriptor::getMessageType)
                     .collect(Collectors.toSet());
+            if (!keepsPositions) {
+                unprinted.removeAll(definedByFields);
+            }
         }
 
         void printBefore(FieldDescriptor field) {
-            if (isMap(field) || isGroup(field)) {
+            if (keepsPositions && (isMap(field) || isGroup(field))) {
                 printRest();
                 unprinted.pollFirst();
             }

@@ -94,6 +94,11 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public String unorderedIdentity() {
+        return Digest.of(ProtoPrinter.printUnordered(file));
+    }
+
+    @Override
     public ParsedSchema normalized() {
         String sorted = ProtoPrinter.print(file, true);
         SchemaLimits.checkSize(sorted, List.of());
@@ -120,6 +125,12 @@ final class ProtobufSchema implements ParsedSchema {
     @Override
     public List<String> messageNames() {
         return Messages.all(file).stream().map(Descriptor::getFullName).toList();
+    }
+
+    @Override
+    public Optional<String> messageName(byte[] payload) {
+        return Optional.of(Messages.readIndexes(file, new ByteInput(ByteBuffer.wrap(payload)))
+                .getFullName());
     }
 
     @Override

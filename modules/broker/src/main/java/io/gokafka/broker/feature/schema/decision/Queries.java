@@ -77,6 +77,18 @@ public final class Queries {
                 version, state.ids().get(version.id()).definition());
     }
 
+    /** A version with its schema. */
+    public record Held(SchemaVersion version, StoredSchema schema) {}
+
+    /** The versions of a subject that have the type and the references of a schema, the newest first. Softly deleted versions count. */
+    public static List<Held> similar(SchemasState state, String subject, Candidate candidate) {
+        return Subjects.require(state, subject, true)
+                .newestFirst(true)
+                .map(version -> new Held(version, state.ids().get(version.id())))
+                .filter(held -> held.schema().content().hasTypeAndReferencesOf(candidate.content()))
+                .toList();
+    }
+
     /** A page of subjects. */
     public static ListSubjects.Result subjects(SchemasState state, ListSubjects request) {
         List<ListSubjects.Subject> page = new ArrayList<>();

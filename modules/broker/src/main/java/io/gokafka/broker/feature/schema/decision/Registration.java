@@ -108,7 +108,8 @@ public record Registration(
         }
         boolean keepsMeaning = state.ids()
                 .find(id)
-                .map(stored -> stored.content().matches(candidate.content(), false))
+                .map(stored -> stored.content()
+                        .matches(candidate.content(), candidate.resolution().normalize()))
                 .orElseGet(() -> state.ids().mayMean(id, candidate.meaning()));
         if (!keepsMeaning) {
             throw notPermitted("the id " + id

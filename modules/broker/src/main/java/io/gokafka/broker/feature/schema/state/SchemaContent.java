@@ -39,7 +39,12 @@ public record SchemaContent(
         return (identity.equals(other.identity)
                         || (normalize && normalizedIdentity.equals(other.normalizedIdentity))
                         || definition.text().equals(other.definition.text()))
-                && definition.type().equals(other.definition.type())
+                && hasTypeAndReferencesOf(other);
+    }
+
+    /** Whether both differ at most in their texts. */
+    public boolean hasTypeAndReferencesOf(SchemaContent other) {
+        return definition.type().equals(other.definition.type())
                 && referencesByName().equals(other.referencesByName());
     }
 
