@@ -20,7 +20,7 @@ public interface SchemaDirectory {
     Optional<DescribeSchema.Result> known(int id);
 
     /**
-     * As {@link #known} for an id that this broker knows; else as {@link #confirm}.
+     * As {@link #known} for an id that this broker knows; else as {@link #confirm}. When the leader does not answer, an earlier answer counts.
      *
      * @return empty only when the registry's leader has confirmed that the id does not exist
      * @throws io.gokafka.api.request.RequestException with a retriable code when there is no answer

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
 /**
  * The names that the record name strategies make subjects of: an Avro record's full name, a Protobuf message's full name, a JSON Schema's title.
@@ -47,60 +46,40 @@ final class RecordNames {
      * The name; empty when the schema has none.
      *
      * @param message the path to a Protobuf message
-     * @param payload gives a record of that message. Asked only when the path alone gives no name
      */
-    Optional<String> of(DescribeSchema.Result schema, List<Integer> message, Supplier<byte[]> payload) {
+    Optional<String> of(DescribeSchema.Result schema, List<Integer> message) {
         Key key = new Key(schema.id(), message);
         Optional<String> name = cache.get(key);
-        if (name == null) {
-            name = compute(() -> find(schema, message));
-            remember(key, name);
+        if (name != null) {
+            return name;
         }
-        if (name.isEmpty() && schema.schema().type().equals(SchemaDefinition.PROTOBUF)) {
-            // A message with required fields cannot be decoded from its path alone.
-            byte[] record = payload.get();
-            name = compute(() -> protobufName(schema, record));
-            if (name.isPresent()) {
-                remember(key, name);
-            }
-        }
-        return name;
-    }
-
-    private static Optional<String> compute(Supplier<Optional<String>> work) {
-        return CpuThreads.REQUESTS.call(List.of("record names"), work).filter(text -> text.length() <= LONGEST);
-    }
-
-    private void remember(Key key, Optional<String> name) {
+        Optional<String> found = CpuThreads.REQUESTS
+                .call(List.of("record names"), () -> find(schema, message))
+                .filter(text -> text.length() <= LONGEST);
         if (cache.size() >= MOST_CACHED) {
             cache.clear();
         }
-        cache.put(key, name);
+        cache.put(key, found);
+        return found;
     }
 
     private Optional<String> find(DescribeSchema.Result schema, List<Integer> message) {
         return switch (schema.schema().type()) {
-            case SchemaDefinition.PROTOBUF -> protobufName(schema, emptyMessage(message));
+            case SchemaDefinition.PROTOBUF -> protobufName(schema, message);
             case SchemaDefinition.AVRO -> object(schema.schema()).flatMap(RecordNames::avroName);
             case SchemaDefinition.JSON -> object(schema.schema()).flatMap(json -> text(json, "title"));
             default -> Optional.empty();
         };
     }
 
-    /** A payload that has only the indexes is that message without any field. */
-    private static byte[] emptyMessage(List<Integer> message) {
+    private Optional<String> protobufName(DescribeSchema.Result schema, List<Integer> message) {
         ByteBuffer indexes = ByteBuffer.allocate(VARINT_BYTES * (message.size() + 1));
         Varint.writeLong(indexes, message.size());
         message.forEach(index -> Varint.writeLong(indexes, index));
-        return Arrays.copyOf(indexes.array(), indexes.position());
-    }
-
-    private Optional<String> protobufName(DescribeSchema.Result schema, byte[] payload) {
         try {
             return schema.schema()
                     .parse(formats, schema.dependencies())
-                    .decode(payload)
-                    .message();
+                    .messageName(Arrays.copyOf(indexes.array(), indexes.position()));
         } catch (SchemaException.InvalidData e) {
             return Optional.empty();
         } catch (SchemaException e) {

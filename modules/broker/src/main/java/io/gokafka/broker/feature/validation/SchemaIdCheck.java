@@ -48,6 +48,10 @@ final class SchemaIdCheck implements SchemaCheck {
         new Run(topic, demands, new UsedSchemas(batch, parts, Set.of()), patience).checkAll();
     }
 
+    private interface LookUp {
+        Optional<DescribeSchema.Result> of(int id) throws InterruptedException;
+    }
+
     /** The check of one batch. */
     private final class Run {
         private final String topic;
@@ -99,8 +103,7 @@ final class SchemaIdCheck implements SchemaCheck {
                 case RECORD_NAME -> recordName(use);
                 case TOPIC_RECORD_NAME -> topic + "-" + recordName(use);
             };
-            Optional<DescribeSchema.Result> known = registry.known(use.id());
-            if ((known.isPresent() && isIn(known.get(), subject)) || isIn(confirmed(use), subject)) {
+            if (isIn(schema(use), subject) || isIn(ask(use, registry::confirm), subject)) {
                 return;
             }
             throw refusal(
@@ -124,7 +127,7 @@ final class SchemaIdCheck implements SchemaCheck {
         }
 
         private String recordName(Use use) {
-            return names.of(schema(use), use.message(), () -> used.firstPayload(use))
+            return names.of(schema(use), use.message())
                     .orElseThrow(() -> refusal(
                             use,
                             strategy(use).text() + " needs the name of an Avro record, a Protobuf message or a JSON"
@@ -133,16 +136,16 @@ final class SchemaIdCheck implements SchemaCheck {
         }
 
         private DescribeSchema.Result schema(Use use) {
-            return registry.known(use.id()).orElseGet(() -> confirmed(use));
+            return registry.known(use.id()).orElseGet(() -> ask(use, registry::find));
         }
 
-        private DescribeSchema.Result confirmed(Use use) {
+        private DescribeSchema.Result ask(Use use, LookUp lookUp) {
             if (System.nanoTime() - began > patience.toNanos()) {
                 throw noAnswer("the request's time is up");
             }
             Optional<DescribeSchema.Result> answer;
             try {
-                answer = registry.confirm(use.id());
+                answer = lookUp.of(use.id());
             } catch (RequestException e) {
                 throw noAnswer(String.valueOf(e.getMessage()));
             } catch (InterruptedException e) {

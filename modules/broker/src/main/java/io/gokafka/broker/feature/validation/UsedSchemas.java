@@ -76,21 +76,6 @@ record UsedSchemas(RecordBatch batch, List<Part> parts, Set<Integer> protobufIds
         });
     }
 
-    /** The bytes behind the id, of the first record with a use. */
-    byte[] firstPayload(Use wanted) {
-        return read(records -> {
-            for (RawRecord record : records) {
-                ByteBuffer bytes = wanted.part().of(record);
-                if (bytes != null && wanted.equals(use(record, wanted.part()))) {
-                    byte[] payload = new byte[bytes.remaining() - WireFormat.HEADER_LENGTH];
-                    bytes.get(WireFormat.HEADER_LENGTH, payload);
-                    return payload;
-                }
-            }
-            throw new IllegalArgumentException("no record has " + wanted);
-        });
-    }
-
     private @Nullable Use use(RawRecord record, Part part) {
         ByteBuffer bytes = part.of(record);
         if (bytes == null) {

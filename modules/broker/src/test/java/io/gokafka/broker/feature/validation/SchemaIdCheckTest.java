@@ -38,6 +38,7 @@ final class SchemaIdCheckTest {
 
     private final Map<Integer, DescribeSchema.Result> local = new HashMap<>();
     private final Map<Integer, DescribeSchema.Result> ofLeader = new HashMap<>();
+    private final Map<Integer, DescribeSchema.Result> toldLongAgo = new HashMap<>();
     private boolean hasLeader = true;
     private SchemaDemands demands = values(Strategy.TOPIC_NAME);
 
@@ -49,7 +50,9 @@ final class SchemaIdCheckTest {
 
         @Override
         public Optional<DescribeSchema.Result> find(int id) {
-            return known(id).or(() -> confirm(id));
+            return known(id)
+                    .or(() -> Optional.ofNullable(toldLongAgo.get(id)).filter(_ -> !hasLeader))
+                    .or(() -> confirm(id));
         }
 
         @Override
@@ -70,6 +73,17 @@ final class SchemaIdCheckTest {
         Failure failure = refusal(batch(framed(1), framed(2)));
         assertEquals(ErrorCode.OVERLOADED, failure.code());
         assertEquals(List.of(), failure.records());
+    }
+
+    @Test
+    void aBrokerWithoutAReplicaAcceptsItsIdsThroughALongOutage() {
+        toldLongAgo.put(1, schema(1, ORDER, "orders-value", false));
+        toldLongAgo.put(2, schema(2, ORDER, "shop.Order", false));
+        hasLeader = false;
+        check(batch(framed(1)));
+        assertEquals(ErrorCode.OVERLOADED, refusal(batch(framed(2))).code(), "an old answer refuses nothing");
+        demands = values(Strategy.RECORD_NAME);
+        check(batch(framed(2)));
     }
 
     @Test
