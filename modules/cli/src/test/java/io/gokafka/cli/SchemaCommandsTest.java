@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,7 @@ class SchemaCommandsTest {
     @TempDir
     private Path folder;
 
+    private final Map<String, String> answers = new HashMap<>(SOURCE);
     private final List<ListSchemas.Entry> here = new ArrayList<>();
     private final FakeCluster cluster = new FakeCluster()
             .answering(ListSchemas.class, _ -> new ListSchemas.Result(here, Optional.empty()))
@@ -128,7 +130,22 @@ class SchemaCommandsTest {
         assertEquals(1, result.code());
         assertTrue(result.out().contains("z@1 (id 10): this version has id 1 here"), result.out());
         assertTrue(result.out().contains("a@3 (id 20): it references z@1, which is not imported"), result.out());
+        assertTrue(result.out().contains("ids up to 20"), result.out());
         assertEquals(List.of(), cluster.asked(RegisterSchema.class));
+    }
+
+    /** A proxy that decodes %2F makes the source answer 404 for such a subject. */
+    @Test
+    void whatTheSourceListsAndDoesNotReturnIsReported() throws IOException {
+        answers.put("/subjects", "[\"shop/order.proto\",\"z\"]");
+        answers.put("/subjects/z/versions", "[1,2]");
+
+        Shell.Result result = importWith("basic.auth.user.info=ann:secret");
+
+        assertEquals(1, result.code(), result.out());
+        assertTrue(result.out().contains("- shop/order.proto: the source lists"), result.out());
+        assertTrue(result.out().contains("- z@2: the source lists"), result.out());
+        assertEquals(1, cluster.asked(RegisterSchema.class).size());
     }
 
     @Test
@@ -149,8 +166,8 @@ class SchemaCommandsTest {
                 boolean isAnn = "Basic YW5uOnNlY3JldA=="
                         .equals(exchange.getRequestHeaders().getFirst("Authorization"));
                 String path = exchange.getRequestURI().getPath();
-                int status = SOURCE.containsKey(path) ? 200 : 404;
-                byte[] body = (isAnn ? SOURCE.getOrDefault(path, "{}") : "{}").getBytes(UTF_8);
+                int status = answers.containsKey(path) ? 200 : 404;
+                byte[] body = (isAnn ? answers.getOrDefault(path, "{}") : "{}").getBytes(UTF_8);
                 exchange.sendResponseHeaders(isAnn ? status : 401, body.length);
                 exchange.getResponseBody().write(body);
             }

@@ -11,8 +11,10 @@ import java.util.Map;
  * @param versions sorted by version within each subject
  * @param settings by subject, and those of {@link SchemaSettings#REGISTRY}
  * @param notes what the registry has and an import leaves out, for people
+ * @param unread the subjects and the versions that the registry has listed, and then has not found
  */
-public record RegistryContent(List<Version> versions, Map<String, SchemaSettings> settings, List<String> notes) {
+public record RegistryContent(
+        List<Version> versions, Map<String, SchemaSettings> settings, List<String> notes, List<String> unread) {
     /** One version of a subject. */
     public record Version(String subject, int version, int id, SchemaDefinition schema, boolean deleted) {
         SchemaName.Version name() {

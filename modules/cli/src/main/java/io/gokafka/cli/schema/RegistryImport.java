@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Copies the content of another registry into this one. Overwrites no schema, and can be repeated: it copies only what is missing. A version
@@ -71,8 +72,32 @@ public final class RegistryImport {
             attempt(version, () -> deleteIfDeleted(version));
         }
         source.settings().forEach(settings::copy);
+        source.unread()
+                .forEach(name -> problems.add(name + ": the source lists it, and then does not find it."
+                        + " Run the import again; if this stays, check that a proxy passes %2F on unchanged"));
         return new ImportReport(
-                imported, copied.size() - imported, deleted, settings.changed(), source.notes(), List.copyOf(problems));
+                imported, copied.size() - imported, deleted, settings.changed(), notes(), List.copyOf(problems));
+    }
+
+    /** This registry gives the ids above its highest one, and records of the source may carry such an id. */
+    private List<String> notes() {
+        int highestHere = IntStream.concat(
+                        hereById.keySet().stream().mapToInt(id -> id),
+                        source.versions().stream()
+                                .filter(each -> copied.contains(each.name()))
+                                .mapToInt(Version::id))
+                .max()
+                .orElse(0);
+        int highestThere =
+                source.versions().stream().mapToInt(Version::id).max().orElse(0);
+        List<String> notes = new ArrayList<>(source.notes());
+        if (highestThere > highestHere) {
+            notes.add(
+                    "The source has ids up to " + highestThere + ", and this registry may give the ids above "
+                            + highestHere
+                            + " to other schemas. Keep it read-only until the import is complete: gokafka schemas settings --mode readonly");
+        }
+        return notes;
     }
 
     /** Each version comes after those that it references, and after the earlier versions of its subject. */

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
@@ -41,6 +42,7 @@ public final class RegistryReader {
 
     private final RegistryHttp http;
     private final AtomicInteger withRules = new AtomicInteger();
+    private final Set<String> unread = new ConcurrentSkipListSet<>();
 
     /** Many subjects share a schema, which is kept once. */
     private final Map<SchemaDefinition, SchemaDefinition> shared = new ConcurrentHashMap<>();
@@ -72,7 +74,7 @@ public final class RegistryReader {
             notes.add("Left out: the rule sets and the metadata of " + Amounts.plural(withRules.get(), "version")
                     + ". Serialisers that use this registry will not run those rules, nor encrypt fields.");
         }
-        return new RegistryContent(versions, settings, notes);
+        return new RegistryContent(versions, settings, notes, List.copyOf(unread));
     }
 
     private static <T, R> Stream<R> each(List<T> items, Function<T, R> read) {
@@ -94,6 +96,10 @@ public final class RegistryReader {
     private List<Listed> listed(String subject) {
         String path = "/subjects/" + RegistryHttp.segment(subject) + "/versions";
         List<Integer> all = list(path + "?deleted=true", JsonElement::getAsInt).orElse(List.of());
+        // Some registries list a subject that has only settings. A name with escapes is rather lost on the way.
+        if (all.isEmpty() && !RegistryHttp.segment(subject).equals(subject)) {
+            unread.add(subject);
+        }
         Set<Integer> live = new HashSet<>(list(path, JsonElement::getAsInt).orElse(List.of()));
         return all.stream()
                 .sorted()
@@ -105,7 +111,7 @@ public final class RegistryReader {
     private Optional<Version> version(Listed listed) {
         String path = "/subjects/" + RegistryHttp.segment(listed.subject()) + "/versions/" + listed.version()
                 + "?deleted=true";
-        return parsed(path, answer -> {
+        Optional<Version> found = parsed(path, answer -> {
             JsonObject json = answer.getAsJsonObject();
             if (json.get("ruleSet") instanceof JsonObject || json.get("metadata") instanceof JsonObject) {
                 withRules.incrementAndGet();
@@ -125,6 +131,10 @@ public final class RegistryReader {
                     shared.computeIfAbsent(schema, same -> same),
                     listed.deleted());
         });
+        if (found.isEmpty()) {
+            unread.add(listed.subject() + "@" + listed.version());
+        }
+        return found;
     }
 
     private static SchemaDefinition.Reference reference(JsonElement element) {
