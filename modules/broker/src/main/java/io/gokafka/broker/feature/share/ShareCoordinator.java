@@ -90,7 +90,7 @@ final class ShareCoordinator implements Coordinator {
         if (start < 0) {
             return List.of();
         }
-        checkRoom(states, 1);
+        checkRoom(states, ShareStates.weightOfNew(key.group()));
         return List.of(new ShareRecord.Opened(key, request.term(), start, origin(key)));
     }
 
@@ -170,7 +170,7 @@ final class ShareCoordinator implements Coordinator {
         for (ResetShareStates.Start start : request.starts()) {
             ShareState.Key key = new ShareState.Key(request.group(), start.topicId(), start.partition());
             records.add(new ShareRecord.Reset(key, start.offset(), origin(key)));
-            added += states.find(key).isEmpty() ? 1 : 0;
+            added += states.find(key).isEmpty() ? ShareStates.weightOfNew(key.group()) : 0;
         }
         checkRoom(states, added);
         return records;

@@ -20,7 +20,7 @@ sealed interface ShareRecord {
     /** Merges a write, unless it is fenced. */
     record Written(Write write) implements ShareRecord {}
 
-    /** Replaces a state by one with a new epoch. */
+    /** Replaces a state by one with a new epoch, which keeps only the dead records before the start offset. */
     record Reset(ShareState.Key key, long startOffset, Origin origin) implements ShareRecord {}
 
     /** Deletes a group's states of one topic. */

@@ -110,10 +110,12 @@ final class ShareStates implements ReplicatedState {
         }
     }
 
-    /** The term is 0: the new epoch fences all earlier writers. */
+    /** The term is 0: the new epoch fences all earlier writers. Dead records that are not delivered again still wait for the dead-letter topic. */
     private void begin(ShareState.Key key, long start, Origin origin) {
+        List<ShareState.Range> dead =
+                find(key).map(share -> share.deadBefore(start)).orElse(List.of());
         counter++;
-        add(new StoredShare(new ShareState(key, counter, 0, start, List.of(), 0, 0), origin), counter);
+        add(new StoredShare(new ShareState(key, counter, 0, start, dead, 0, 0), origin), counter);
     }
 
     private void add(StoredShare share, long version) {
@@ -139,9 +141,13 @@ final class ShareStates implements ReplicatedState {
         }
     }
 
-    /** A state without ranges takes the memory of about five ranges. */
     private static long weightOf(StoredShare share) {
-        return 5L + share.ranges();
+        return weightOfNew(share.key().group()) + share.ranges();
+    }
+
+    /** A state without ranges takes the memory of about five ranges, and has its own copy of the group's name. */
+    static long weightOfNew(String group) {
+        return 5L + group.length() / 100;
     }
 
     @Override

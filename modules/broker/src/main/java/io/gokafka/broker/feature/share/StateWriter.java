@@ -114,10 +114,12 @@ final class StateWriter {
         List<Waiting> batch = new ArrayList<>();
         lock.lock();
         try {
-            // The key of a write counts as some ranges.
+            // The key of a write counts as some ranges, and a long group name as more.
             for (int ranges = 0; ranges < MOST_RANGES && !queue.isEmpty(); ) {
                 batch.add(queue.remove());
-                ranges += 10 + batch.getLast().pending.write().ranges().size();
+                Write write = batch.getLast().pending.write();
+                ranges +=
+                        10 + write.key().group().length() / 20 + write.ranges().size();
             }
             senders -= batch.isEmpty() ? 1 : 0;
             return batch;

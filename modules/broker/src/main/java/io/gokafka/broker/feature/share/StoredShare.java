@@ -68,6 +68,14 @@ final class StoredShare {
         return unfinished.all().stream().anyMatch(span -> span.value().stage != Stage.AVAILABLE);
     }
 
+    /** The records before an offset that wait for the dead-letter topic. */
+    List<Range> deadBefore(long offset) {
+        return unfinished.within(0, offset - 1).stream()
+                .filter(span -> span.value().stage != Stage.AVAILABLE)
+                .map(StoredShare::rangeOf)
+                .toList();
+    }
+
     void open(long leaderTerm) {
         term = Math.max(term, leaderTerm);
     }
@@ -111,12 +119,13 @@ final class StoredShare {
         return new Value(range.stage(), range.deliveryCount(), range.dueTime());
     }
 
+    private static Range rangeOf(Span<Value> span) {
+        return new Range(span.first(), span.last(), span.value().stage, span.value().count, span.value().dueTime);
+    }
+
     /** An immutable copy. */
     ShareState toState() {
-        List<Range> ranges = unfinished.all().stream()
-                .map(span -> new Range(
-                        span.first(), span.last(), span.value().stage, span.value().count, span.value().dueTime))
-                .toList();
+        List<Range> ranges = unfinished.all().stream().map(StoredShare::rangeOf).toList();
         return new ShareState(key, epoch, term, end, ranges, retried, dead);
     }
 }

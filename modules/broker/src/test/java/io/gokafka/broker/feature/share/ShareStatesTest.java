@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.share;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
@@ -49,6 +50,26 @@ final class ShareStatesTest {
             assertEquals(Outcome.FENCED_EPOCH, states.check(late));
             assertEquals(10, state().endOffset());
         }
+    }
+
+    @Test
+    void aResetKeepsTheDeadRecordsThatItDoesNotDeliverAgain() {
+        replay(new ShareRecord.Opened(KEY, 1, 10, ORIGIN));
+        Range rejected = new Range(12, 12, Stage.REJECTED, 1, 0);
+        replay(new ShareRecord.Written(
+                write(rejected, new Range(14, 17, Stage.EXHAUSTED, 5, 0), new Range(19, 19, Stage.REJECTED, 1, 0))));
+        replay(new ShareRecord.Reset(KEY, 16, ORIGIN));
+        assertEquals(List.of(rejected, new Range(14, 15, Stage.EXHAUSTED, 5, 0)), state().ranges());
+        assertEquals(16, state().endOffset());
+    }
+
+    @Test
+    void aLongNameCountsAsTheMemoryThatItTakes() {
+        ShareState.Key key = new ShareState.Key("g".repeat(32_000), KEY.topicId(), 0);
+        replay(new ShareRecord.Opened(key, 1, 10, ORIGIN));
+        assertTrue(states.weight() > 300, "weight " + states.weight());
+        replay(new ShareRecord.TopicDeleted(key.group(), key.topicId()));
+        assertEquals(0, states.weight());
     }
 
     @Test
