@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 final class QueueCommandsTest {
@@ -72,14 +73,7 @@ final class QueueCommandsTest {
                         ShareGroupHeartbeat.class,
                         _ -> new ShareGroupHeartbeat.Result(1, LOCK, Optional.of(List.of(JOBS))))
                 .answering(ShareFetch.class, _ -> oneRecord())
-                .answering(
-                        ShareAcknowledge.class,
-                        request -> new ShareAcknowledge.Result(
-                                LOCK,
-                                request.partitions().stream()
-                                        .map(each -> new ShareAcknowledge.PartitionResult(
-                                                each.partition(), Optional.empty()))
-                                        .toList()));
+                .answering(ShareAcknowledge.class, QueueCommandsTest::confirmed);
         Shell.Result result =
                 shell.run("consume", "--topic", "jobs", "--queue", "w", "--ack", "reject", "--max-messages", "1");
         assertEquals("job\n", result.out(), result.err());
@@ -95,6 +89,43 @@ final class QueueCommandsTest {
         assertEquals(
                 ShareGroupHeartbeat.LEAVE,
                 cluster.asked(ShareGroupHeartbeat.class).getLast().memberEpoch());
+    }
+
+    @Test
+    void consumeWaitsForARecordThatIsOnItsWayToIt() {
+        AtomicBoolean isDue = new AtomicBoolean();
+        AtomicBoolean isAcquired = new AtomicBoolean();
+        AtomicBoolean isAccepted = new AtomicBoolean();
+        shareGroup();
+        cluster.answering(
+                        ShareGroupHeartbeat.class,
+                        _ -> new ShareGroupHeartbeat.Result(1, LOCK, Optional.of(List.of(JOBS))))
+                .answering(ShareFetch.class, _ -> {
+                    isAcquired.set(true);
+                    // The record arrives only after the command has seen that no record waits.
+                    return isDue.getAndSet(false) ? oneRecord() : new ShareFetch.Result(LOCK, List.of());
+                })
+                .answering(DescribeShareOffsets.class, _ -> {
+                    long lag = isAccepted.get() ? 0 : 1;
+                    long inFlight = isAcquired.get() ? lag : 0;
+                    isDue.set(inFlight > 0);
+                    return new DescribeShareOffsets.Result(
+                            List.of(new QueueFigures("w", "jobs", 0, 0, 1, lag, inFlight, 0, 0, 0, -1)), Map.of());
+                })
+                .answering(ShareAcknowledge.class, request -> {
+                    isAccepted.compareAndSet(false, !request.partitions().isEmpty());
+                    return confirmed(request);
+                });
+        Shell.Result result = shell.run("consume", "--topic", "jobs", "--queue", "w");
+        assertEquals("job\n", result.out(), result.err());
+    }
+
+    private static ShareAcknowledge.Result confirmed(ShareAcknowledge request) {
+        return new ShareAcknowledge.Result(
+                LOCK,
+                request.partitions().stream()
+                        .map(each -> new ShareAcknowledge.PartitionResult(each.partition(), Optional.empty()))
+                        .toList());
     }
 
     private static ShareFetch.Result oneRecord() {

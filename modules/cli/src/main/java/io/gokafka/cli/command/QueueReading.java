@@ -48,7 +48,7 @@ final class QueueReading {
         this.topic = topic;
     }
 
-    /** Without {@code follow}, ends when no record waits. */
+    /** Without {@code follow}, ends when no record waits or is in flight. */
     void run(Optional<StartPosition> start, boolean follow) {
         prepare(start);
         try (QueueConsumer worker = client.queueConsumer(QueueConfig.of(options.group(), topic))) {
@@ -136,11 +136,12 @@ final class QueueReading {
         };
     }
 
+    /** A record in flight may be on its way to this worker. */
     private boolean isDrained() {
         List<QueueFigures> figures = client.queues().figures(options.group()).stream()
                 .filter(each -> each.topic().equals(topic))
                 .toList();
         return figures.size() >= client.topics().describe(topic).partitions().size()
-                && figures.stream().allMatch(each -> each.waiting() == 0);
+                && figures.stream().allMatch(each -> each.waiting() == 0 && each.inFlight() == 0);
     }
 }
