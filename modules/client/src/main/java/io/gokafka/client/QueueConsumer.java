@@ -7,7 +7,8 @@ import java.util.function.Consumer;
 
 /**
  * A worker of a queue: a member of a share group, which hands each record to one of its members at a time. The consumer joins the group, sends
- * heartbeats and follows leaders by itself. It takes records from the brokers only while a thread waits for some.
+ * heartbeats and follows leaders by itself. It takes records from the brokers only while a thread waits for some. When no thread has
+ * waited for a heartbeat interval (5 s by default), the consumer leaves its partitions to the other members until the next {@link #receive}.
  *
  * <p><b>Delivery.</b> Each record is delivered at least once, until it is accepted or dead. The order is not kept.
  *
@@ -44,7 +45,7 @@ public interface QueueConsumer extends AutoCloseable {
     /**
      * Hands one record after the other to a handler, on this thread, until {@link #stop} or {@link #close}. A record is accepted when the handler
      * returns, unless the handler has acknowledged it. When the handler throws a {@link RuntimeException}, the exception is logged and the record
-     * is released. An outage of the cluster is logged, and waited out.
+     * is released. An outage of the cluster is logged, and waited out. A batch that cannot be read is logged, and its records are released.
      *
      * @throws io.gokafka.api.request.RequestException when retrying does not help, as when a right is missing
      */

@@ -77,7 +77,7 @@ public final class Queues {
      * Sends a group's dead letters back, as {@link Redrive} describes. Takes as long as the letters need. After a failure, call it again.
      *
      * @throws io.gokafka.api.request.RequestException of code {@code INVALID_REQUEST} when the group has no dead-letter topic, or when the letters
-     *     would reach other groups
+     *     would reach other groups or name a topic that the group does not read; of code {@code RECORD_TOO_LARGE} when the target refuses a record
      * @throws ProducerFencedException when another redrive of the group has begun
      */
     public Redrive.Result redrive(Redrive redrive) {

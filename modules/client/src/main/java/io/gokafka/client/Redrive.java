@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param source the dead-letter topic; empty for the topic in the group's settings
  * @param target the topic that gets the records; empty for the topic that each letter came from
  * @param isForced whether records go back to a topic that other groups read, or that is compacted. Those groups get the records a second time,
- *     and in a compacted topic the records replace newer values
+ *     and in a compacted topic the records replace newer values. Also whether letters may name a topic in which the group has no offsets
  * @param isDryRun whether the letters are only counted
  */
 public record Redrive(

@@ -19,10 +19,44 @@ final class RedriveCheck {
     private final GokafkaClient client;
     private final Redrive redrive;
     private final Set<String> allowed = new HashSet<>();
+    private final Set<String> trusted = new HashSet<>();
 
     RedriveCheck(GokafkaClient client, Redrive redrive) {
         this.client = client;
         this.redrive = redrive;
+    }
+
+    /**
+     * Throws {@link RequestException} when a letter names an existing topic that the group does not read. Whoever may write to the dead-letter topic
+     * can invent such a letter, and the redrive would read or write that topic with its own user's rights.
+     */
+    void trust(DeadLetter letter) {
+        String topic = letter.partition().topic();
+        if (redrive.isForced() || trusted.contains(topic)) {
+            return;
+        }
+        if (client.queues().figures(redrive.group()).stream()
+                        .noneMatch(each -> each.topic().equals(topic))
+                && exists(topic)) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    "a dead letter names " + letter.origin() + ", but group '" + redrive.group()
+                            + "' has no offsets of that topic; check who writes to the dead-letter topic, or force the"
+                            + " redrive (--force) if the group's offsets were deleted");
+        }
+        trusted.add(topic);
+    }
+
+    private boolean exists(String topic) {
+        try {
+            var _ = client.topics().describe(topic);
+            return true;
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.UNKNOWN_TOPIC) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** Throws {@link RequestException} unless the topic exists, and may get the records. */

@@ -2,6 +2,7 @@ package io.gokafka.client;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Record;
+import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListOffsets;
@@ -23,6 +24,9 @@ final class RedriveRun {
     private static final int LETTERS_IN_A_TRANSACTION = 500;
     private static final int BYTES_IN_A_TRANSACTION = 16 << 20;
     private static final int NAMED_MISSING = 10;
+
+    /** A larger record has a transaction of its own: it may have fitted its topic only when compressed, and must not abort other records. */
+    private static final int LARGE_RECORD = 256 << 10;
 
     /** A new leader repeats only its predecessor's last letters, so duplicates stand close together. */
     private static final int REMEMBERED_LETTERS = 100_000;
@@ -82,7 +86,26 @@ final class RedriveRun {
             }
             transaction.commitOffsets(redrive.progressGroup(), progress);
             transaction.commit();
+        } catch (TransactionAbortedException e) {
+            if (records.size() == 1
+                    && e.getCause() instanceof RequestException cause
+                    && cause.code() == ErrorCode.RECORD_TOO_LARGE) {
+                throw tooLarge(records.getFirst().topic(), progress, cause);
+            }
+            throw e;
         }
+    }
+
+    private RequestException tooLarge(String target, Map<TopicPartition, Long> progress, RequestException cause) {
+        Map.Entry<TopicPartition, Long> next = progress.entrySet().iterator().next();
+        TopicPartition letters = next.getKey();
+        return new RequestException(
+                ErrorCode.RECORD_TOO_LARGE,
+                "topic '" + target + "' refuses the record of the dead letter at offset " + (next.getValue() - 1)
+                        + " of " + letters + ": " + cause.failure().message() + ". Raise the topic's max.message.bytes,"
+                        + " or pass over the letter: gokafka groups reset " + redrive.progressGroup()
+                        + " --create --topic "
+                        + letters.topic() + " --partition " + letters.partition() + " --to " + next.getValue());
     }
 
     private void readAll(Metadata.Topic source, BiConsumer<List<ProducerRecord>, Map<TopicPartition, Long>> sink) {
@@ -123,9 +146,16 @@ final class RedriveRun {
         long bytes = 0;
         for (ConsumerRecord letter : letters) {
             Optional<ProducerRecord> record = convert(letter.record());
+            long size = record.map(RedriveRun::bytesOf).orElse(0L);
+            if (size > LARGE_RECORD && !records.isEmpty()) {
+                sink.accept(records, letter.offset());
+                sent += records.size();
+                records = new ArrayList<>();
+            }
             record.ifPresent(records::add);
-            bytes += record.map(RedriveRun::valueBytes).orElse(0);
-            if (bytes >= BYTES_IN_A_TRANSACTION
+            bytes += size;
+            if (size > LARGE_RECORD
+                    || bytes >= BYTES_IN_A_TRANSACTION
                     || letter.offset() == letters.getLast().offset()) {
                 sink.accept(records, letter.offset() + 1);
                 sent += records.size();
@@ -135,9 +165,8 @@ final class RedriveRun {
         }
     }
 
-    private static int valueBytes(ProducerRecord record) {
-        byte[] value = record.value();
-        return value == null ? 0 : value.length;
+    private static long bytesOf(ProducerRecord record) {
+        return RecordBatchBuilder.sizeOf(record.key(), record.value(), record.headers());
     }
 
     private Optional<ProducerRecord> convert(Record record) {
@@ -147,9 +176,11 @@ final class RedriveRun {
             return Optional.empty();
         }
         DeadLetter letter = own.get();
-        Optional<Record> content = record.value() != null || record.key() != null
-                ? Optional.of(record)
-                : originals.read(letter.partition(), letter.offset());
+        boolean hasCopy = record.value() != null || record.key() != null;
+        if (!hasCopy || redrive.target().isEmpty()) {
+            check.trust(letter);
+        }
+        Optional<Record> content = hasCopy ? Optional.of(record) : originals.read(letter.partition(), letter.offset());
         if (content.isEmpty()) {
             if (++missing <= NAMED_MISSING) {
                 firstMissing.add(letter.origin());

@@ -64,8 +64,17 @@ public final class TestBatches {
         ByteBuffer plain = batch.buffer();
         ByteBuffer payload = RecordCodecs.compress(
                 compression, plain.slice(RecordBatch.HEADER_SIZE, plain.limit() - RecordBatch.HEADER_SIZE));
+        return withPayload(batch, compression, payload);
+    }
+
+    /** A batch with a right checksum whose records cannot be decompressed. */
+    public static RecordBatch unreadable() {
+        return withPayload(plain("lost"), Compression.GZIP, ByteBuffer.allocate(32));
+    }
+
+    private static RecordBatch withPayload(RecordBatch batch, Compression compression, ByteBuffer payload) {
         ByteBuffer out = ByteBuffer.allocate(RecordBatch.HEADER_SIZE + payload.remaining());
-        out.put(plain.limit(RecordBatch.HEADER_SIZE)).put(payload).flip();
+        out.put(batch.buffer().limit(RecordBatch.HEADER_SIZE)).put(payload).flip();
         out.putInt(LENGTH, out.limit() - LENGTH - Integer.BYTES);
         out.putShort(ATTRIBUTES, (short) compression.code());
         CRC32C crc = new CRC32C();

@@ -7,12 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.config.Settings;
 import io.gokafka.api.record.Header;
+import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.broker.config.ConfigLoader;
+import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.client.ClientConfig;
@@ -41,8 +49,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -70,6 +81,7 @@ final class QueueClientTest {
                 "http-addr", "127.0.0.1:0",
                 "transports", "grpc",
                 "founding-wait", "0ms",
+                "group-share-min-heartbeat-interval", "50ms",
                 "shutdown-timeout", "0ms");
         broker = BrokerStartup.start(
                 ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, BuiltInFeatures.all(), "test");
@@ -193,6 +205,75 @@ final class QueueClientTest {
     }
 
     @Test
+    void aWorkerThatHangsLeavesItsPartitionsToOthersUntilItReceivesAgain() {
+        queue("hung", 2, Map.of());
+        set("hung", "share.heartbeat.interval.ms", "50");
+        try (QueueConsumer hung = worker("hung");
+                Producer producer = client.producer(ProducerConfig.defaults())) {
+            send("hung", List.of("endless"));
+            Delivery endless = next(hung);
+            try (QueueConsumer other = worker("hung")) {
+                for (int partition = 0; partition < 2; partition++) {
+                    Await.result(producer.send(
+                            ProducerRecord.of("hung", "k", "in " + partition).withPartition(partition)));
+                    Delivery delivery = next(other);
+                    assertEquals("in " + partition, delivery.record().valueText());
+                    assertTrue(Await.result(delivery.accept()).isConfirmed());
+                }
+            }
+            assertTrue(Await.result(endless.accept()).isConfirmed(), "the worker keeps its lock");
+            send("hung", List.of("next"));
+            assertEquals("next", next(hung).record().valueText());
+        }
+    }
+
+    private static void sendUnreadable(String topic) {
+        try (ClientTransport transport = ServiceLoader.load(ClientTransportProvider.class)
+                .findFirst()
+                .orElseThrow()
+                .open(Settings.defaults())) {
+            Await.result(transport
+                    .broker(broker.info().endpoint("grpc").orElseThrow())
+                    .submit(new Produce(topic, 0, Acks.ALL, TestBatches.unreadable(), LONG), RequestContext.LOCAL));
+        }
+    }
+
+    @Test
+    void anUnreadableBatchCostsItsNeighboursNoDelivery() {
+        queue("neighbours", 1, Map.of());
+        send("neighbours", List.of("a"));
+        sendUnreadable("neighbours");
+        send("neighbours", List.of("c"));
+        try (QueueConsumer worker = worker("neighbours")) {
+            assertEquals(
+                    List.of("a", "c"),
+                    worker.receive(3, LONG).stream()
+                            .map(delivery -> delivery.record().valueText())
+                            .toList());
+        }
+    }
+
+    @Test
+    void processingGoesOnBehindAnUnreadableBatch() {
+        queue("garbled", 1, Map.of());
+        deadLetters("garbled", true);
+        send("garbled", List.of("a"));
+        sendUnreadable("garbled");
+        send("garbled", List.of("last"));
+        try (QueueConsumer worker = worker("garbled")) {
+            CompletableFuture<Void> processing =
+                    CompletableFuture.runAsync(() -> worker.process(_ -> {}), Thread::startVirtualThread);
+            Await.until(
+                    "all is finished",
+                    () -> processing.isDone()
+                            || client.queues().figures("garbled").stream().anyMatch(each -> each.startOffset() == 3));
+            worker.stop();
+            processing.join();
+        }
+        assertEquals(1, end("dlq.garbled"));
+    }
+
+    @Test
     void aDelayedRecordReachesConsumersAndWorkersOnlyWhenItIsDue() {
         queue("late", 1, Map.of("delivery.delay.ms", "1h", "message.timestamp.type", "LogAppendTime"));
         send("late", List.of("a"));
@@ -265,6 +346,58 @@ final class QueueClientTest {
                 new Redrive.Result("dlq.shared", 1, 0, 1, List.of("shared-0@0")),
                 client.queues().redrive(Redrive.of("shared").withTarget("shared-again")));
         assertEquals(2, end("shared"));
+    }
+
+    @Test
+    void aRedriveStopsAtALetterThatIsTooLargeAndNamesIt() {
+        queue("large", 1, Map.of());
+        deadLetters("large", false);
+        send("large", List.of("a", "x".repeat(100_000), "c"));
+        try (QueueConsumer worker = worker("large")) {
+            reject("large", worker, 3);
+        }
+        client.topics().create("large-again", 1, 1, Map.of("max.message.bytes", "280000"));
+        Redrive redrive = Redrive.of("large").withTarget("large-again");
+        RequestException refused =
+                assertThrows(RequestException.class, () -> client.queues().redrive(redrive));
+        assertEquals(ErrorCode.RECORD_TOO_LARGE, refused.code());
+        assertTrue(refused.failure().message().contains("offset 1 of dlq.large-0"), refused.getMessage());
+        TopicPartition letters = new TopicPartition("dlq.large", 0);
+        assertEquals(
+                1,
+                Objects.requireNonNull(client.groups().offsets("large.redrive").get(letters))
+                        .offset(),
+                "the first letter is sent");
+
+        client.groups().commit("large.redrive", Map.of(letters, 2L));
+        assertEquals(1, client.queues().redrive(redrive).sent());
+    }
+
+    @Test
+    void aRedriveNeitherWritesNorReadsATopicThatTheGroupDoesNotRead() {
+        queue("honest", 1, Map.of());
+        deadLetters("honest", false);
+        client.queues().reset("honest", Map.of(new TopicPartition("honest", 0), 0L));
+        client.topics().create("salaries", 1, 1, Map.of());
+        send("salaries", List.of("secret"));
+        try (Producer producer = client.producer(ProducerConfig.defaults())) {
+            Await.result(producer.send(ProducerRecord.of("dlq.honest", (byte[]) null, (byte[]) null)
+                    .withHeaders(List.of(
+                            Header.of("__dlq.errors.group", "honest"),
+                            Header.of("__dlq.errors.topic", "salaries"),
+                            Header.of("__dlq.errors.partition", "0"),
+                            Header.of("__dlq.errors.offset", "0")))));
+        }
+        for (Redrive redrive :
+                List.of(Redrive.of("honest"), Redrive.of("honest").withTarget("honest"))) {
+            RequestException refused =
+                    assertThrows(RequestException.class, () -> client.queues().redrive(redrive));
+            assertTrue(refused.failure().message().contains("salaries"), refused.getMessage());
+        }
+        assertEquals(1, end("salaries"));
+        assertEquals(0, end("honest"));
+        assertEquals(
+                1, client.queues().redrive(Redrive.of("honest").withForce(true)).sent());
     }
 
     @Test

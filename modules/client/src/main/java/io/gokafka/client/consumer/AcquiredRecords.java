@@ -34,11 +34,10 @@ record AcquiredRecords(
                 result.partition().topic(), result.partition().partition());
         NavigableMap<Long, Integer> counts = deliveryCounts(result.acquired());
         List<HeldRecord> records = new ArrayList<>();
-        Optional<Failure> failure = result.failure();
-        AcknowledgeType ofTheRest = AcknowledgeType.GAP;
+        List<InvalidBatchException> faults = new ArrayList<>();
         try {
             for (RecordBatch batch : RecordBatches.in(result.records().toBuffer())) {
-                for (Record record : recordsOf(batch, counts)) {
+                for (Record record : recordsOf(batch, counts, faults)) {
                     Integer count = counts.remove(record.offset());
                     if (count != null) {
                         ConsumerRecord read = new ConsumerRecord(partition.topic(), partition.partition(), record);
@@ -47,9 +46,13 @@ record AcquiredRecords(
                 }
             }
         } catch (InvalidBatchException e) {
-            failure = Optional.of(Failure.of(ErrorCode.CORRUPT_BATCH, partition + ": " + e.getMessage()));
-            ofTheRest = AcknowledgeType.RELEASE;
+            faults.add(e);
         }
+        Optional<Failure> failure = faults.stream()
+                .findFirst()
+                .map(fault -> Failure.of(ErrorCode.CORRUPT_BATCH, partition + ": " + fault.getMessage()))
+                .or(result::failure);
+        AcknowledgeType ofTheRest = faults.isEmpty() ? AcknowledgeType.GAP : AcknowledgeType.RELEASE;
         List<PendingAck> others = new ArrayList<>();
         for (long offset : counts.keySet()) {
             others.add(new PendingAck(partition, offset, ofTheRest));
@@ -67,9 +70,16 @@ record AcquiredRecords(
         return counts;
     }
 
-    private static List<Record> recordsOf(RecordBatch batch, NavigableMap<Long, Integer> acquired) {
-        batch.verify();
-        Long next = acquired.ceilingKey(batch.baseOffset());
-        return batch.isControl() || next == null || next >= batch.nextOffset() ? List.of() : batch.records();
+    /** An unreadable batch adds to {@code faults}, and must not cost the batches behind it a delivery. */
+    private static List<Record> recordsOf(
+            RecordBatch batch, NavigableMap<Long, Integer> acquired, List<InvalidBatchException> faults) {
+        try {
+            batch.verify();
+            Long next = acquired.ceilingKey(batch.baseOffset());
+            return batch.isControl() || next == null || next >= batch.nextOffset() ? List.of() : batch.records();
+        } catch (InvalidBatchException e) {
+            faults.add(e);
+            return List.of();
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.gokafka.client.consumer;
 
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.Delivery;
 import io.gokafka.client.OperationTimeoutException;
@@ -66,6 +68,7 @@ public final class DefaultQueueConsumer implements QueueConsumer {
         }
         CompletableFuture<List<Delivery>> result = new CompletableFuture<>();
         loop.receive(new Receivers.Call(maxRecords, result));
+        heartbeats.receiveBegins();
         try {
             return result.get(Deadline.nanosOf(timeout), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
@@ -75,6 +78,8 @@ public final class DefaultQueueConsumer implements QueueConsumer {
             if (result.complete(List.of())) {
                 throw interrupted;
             }
+        } finally {
+            heartbeats.receiveEnds();
         }
         return outcome(result); // records that came at the last moment are held, so the caller must get them
     }
@@ -99,8 +104,13 @@ public final class DefaultQueueConsumer implements QueueConsumer {
             return receive(Duration.ofMinutes(1));
         } catch (OperationTimeoutException e) {
             LOG.log(Level.WARNING, "{0}; trying again", e.getMessage());
-            return Optional.empty();
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.CORRUPT_BATCH) {
+                throw e;
+            }
+            LOG.log(Level.WARNING, "{0}; its records are released", e.getMessage());
         }
+        return Optional.empty();
     }
 
     private static void handle(Delivery delivery, Consumer<Delivery> handler) {

@@ -9,11 +9,20 @@ import io.gokafka.client.cluster.Backoff;
 import io.gokafka.client.cluster.Caller;
 import io.gokafka.client.cluster.Deadline;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** Keeps a member in its share group, and leaves the group at the end. Threading: {@link #run} has a thread of its own. */
+/**
+ * Keeps a member in its share group, and leaves the group at the end.
+ *
+ * <p>A partition may be assigned to one member alone, and a member that hangs would hold up that partition for ever. So the member subscribes to no
+ * topic while no thread has asked for records for a heartbeat interval. The member keeps its locks meanwhile.
+ *
+ * <p>Threading: {@link #run} has a thread of its own. The package-private methods are for any thread.
+ */
 final class ShareHeartbeats implements Runnable {
     /** Less than a coordinator waits for a member, so that a heartbeat to a dead coordinator leaves time for one to the next. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -23,7 +32,12 @@ final class ShareHeartbeats implements Runnable {
     private final Caller caller;
     private final Backoff backoff;
     private final QueueLoop loop;
-    private final CountDownLatch leaving = new CountDownLatch(1);
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final AtomicInteger receivers = new AtomicInteger();
+    private volatile long lastReceive = System.nanoTime();
+    private volatile boolean isSubscribed = true;
+    private volatile boolean isLeaving;
+    private long intervalNanos = Long.MAX_VALUE;
     private int epoch = ShareGroupHeartbeat.JOIN;
     private int failures;
 
@@ -35,19 +49,33 @@ final class ShareHeartbeats implements Runnable {
         this.loop = loop;
     }
 
-    /** Makes {@link #run} leave the group and return; for any thread. */
+    /** Makes {@link #run} leave the group and return. */
     void leave() {
-        leaving.countDown();
+        isLeaving = true;
+        wakeUps.release();
+    }
+
+    /** A thread begins to wait for records. */
+    void receiveBegins() {
+        receivers.incrementAndGet();
+        if (!isSubscribed) {
+            wakeUps.release();
+        }
+    }
+
+    void receiveEnds() {
+        lastReceive = System.nanoTime();
+        receivers.decrementAndGet();
     }
 
     @Override
     public void run() {
         try {
-            long pause = 0;
-            while (!leaving.await(pause, TimeUnit.NANOSECONDS)) {
-                pause = beat();
+            while (!isLeaving) {
+                var _ = wakeUps.tryAcquire(beat(), TimeUnit.NANOSECONDS);
+                wakeUps.drainPermits();
             }
-            caller.ask(request(ShareGroupHeartbeat.LEAVE), Deadline.in(TIMEOUT));
+            caller.ask(request(ShareGroupHeartbeat.LEAVE, Optional.empty()), Deadline.in(TIMEOUT));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // nobody has a reference to this thread
         } catch (RequestException | OperationTimeoutException e) {
@@ -57,15 +85,24 @@ final class ShareHeartbeats implements Runnable {
 
     /** Returns the nanoseconds until the next heartbeat. */
     private long beat() {
+        boolean joins = epoch == ShareGroupHeartbeat.JOIN;
+        boolean subscribes = joins || wantsRecords();
+        Optional<List<String>> topics = joins || subscribes != isSubscribed
+                ? Optional.of(subscribes ? config.topics() : List.of())
+                : Optional.empty();
+        isSubscribed = subscribes;
         try {
-            ShareGroupHeartbeat.Result result = caller.askOnce(request(epoch), TIMEOUT);
+            ShareGroupHeartbeat.Result result = caller.askOnce(request(epoch, topics), TIMEOUT);
             epoch = result.memberEpoch();
             failures = 0;
             loop.heartbeatAnswered(result.assignment());
-            return Deadline.nanosOf(result.heartbeatInterval());
+            intervalNanos = Deadline.nanosOf(result.heartbeatInterval());
+            // A thread that began to wait just before the subscription ended has sent no wake-up.
+            return !subscribes && wantsRecords() ? 0 : intervalNanos;
         } catch (RequestException e) {
             // A lost answer may have had an assignment. A member that joins is always told its assignment.
             epoch = ShareGroupHeartbeat.JOIN;
+            isSubscribed = true; // joining subscribes, so no receiver has to cut the pause short
             if (e.code() != ErrorCode.UNKNOWN_MEMBER && e.code() != ErrorCode.FENCED_MEMBER_EPOCH) {
                 loop.heartbeatFailed(e);
             }
@@ -73,13 +110,11 @@ final class ShareHeartbeats implements Runnable {
         }
     }
 
-    private ShareGroupHeartbeat request(int memberEpoch) {
-        boolean joins = memberEpoch == ShareGroupHeartbeat.JOIN;
-        return new ShareGroupHeartbeat(
-                config.group(),
-                member,
-                memberEpoch,
-                joins ? Optional.of(config.topics()) : Optional.empty(),
-                Optional.empty());
+    private boolean wantsRecords() {
+        return receivers.get() > 0 || System.nanoTime() - lastReceive < intervalNanos;
+    }
+
+    private ShareGroupHeartbeat request(int memberEpoch, Optional<List<String>> topics) {
+        return new ShareGroupHeartbeat(config.group(), member, memberEpoch, topics, Optional.empty());
     }
 }
