@@ -99,8 +99,8 @@ final class DeadLetterBatch {
         if (content != Content.HEADERS && original.isEmpty()) {
             headers.add(Header.of(PREFIX + "copy.missing", content == Content.COPY ? "unreadable" : "too large"));
         }
-        byte @Nullable [] key = original.map(Record::key).orElse(null);
-        byte @Nullable [] value = original.map(Record::value).orElse(null);
+        byte @Nullable [] key = original.isPresent() ? original.get().key() : null;
+        byte @Nullable [] value = original.isPresent() ? original.get().value() : null;
         if (builder.count() > 0
                 && (long) builder.sizeInBytes() + RecordBatchBuilder.sizeOf(key, value, headers) > maxBytes) {
             return false;
