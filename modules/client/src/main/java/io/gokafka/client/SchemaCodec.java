@@ -3,7 +3,6 @@ package io.gokafka.client;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.SchemaException;
-import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.schema.WireFormat;
 import java.util.LinkedHashMap;
@@ -49,27 +48,7 @@ public final class SchemaCodec {
 
     /** A key or value as JSON. {@link WireFormat#schemaId(byte[])} tells beforehand whether the bytes have an id. */
     public ParsedSchema.Decoded decode(byte[] framed) {
-        byte[] payload = WireFormat.payload(framed);
-        ParsedSchema schema = schema(WireFormat.schemaId(framed).orElseThrow());
-        try {
-            return schema.decode(payload);
-        } catch (SchemaException.InvalidData misfit) {
-            return withoutIndexes(schema, payload).orElseThrow(() -> misfit);
-        }
-    }
-
-    /** KafkaJS' registry client writes a Protobuf schema's first message without the message indexes. */
-    private static Optional<ParsedSchema.Decoded> withoutIndexes(ParsedSchema schema, byte[] payload) {
-        if (!schema.format().equals(SchemaFormat.PROTOBUF)) {
-            return Optional.empty();
-        }
-        byte[] indexed = new byte[payload.length + 1];
-        System.arraycopy(payload, 0, indexed, 1, payload.length);
-        try {
-            return Optional.of(schema.decode(indexed));
-        } catch (SchemaException.InvalidData e) {
-            return Optional.empty();
-        }
+        return schema(WireFormat.schemaId(framed).orElseThrow()).decode(WireFormat.payload(framed));
     }
 
     /** The parsed schema of an id. */

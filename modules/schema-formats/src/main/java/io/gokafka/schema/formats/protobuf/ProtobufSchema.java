@@ -8,6 +8,7 @@ import com.google.protobuf.util.JsonFormat;
 import io.gokafka.api.schema.Incompatibility;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.ReferencedSchema;
+import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.schema.formats.common.ByteInput;
@@ -145,8 +146,27 @@ final class ProtobufSchema implements ParsedSchema {
     @Override
     public Decoded decode(byte[] payload) {
         Records.checkLength(payload.length);
-        ByteBuffer bytes = ByteBuffer.wrap(payload);
-        Descriptor type = Messages.readIndexes(file, new ByteInput(bytes));
+        try {
+            ByteBuffer bytes = ByteBuffer.wrap(payload);
+            return decode(Messages.readIndexes(file, new ByteInput(bytes)), bytes);
+        } catch (SchemaException.InvalidData misfit) {
+            return withoutIndexes(payload).orElseThrow(() -> misfit);
+        }
+    }
+
+    /** KafkaJS' registry client writes the schema's first message without message indexes. */
+    private Optional<Decoded> withoutIndexes(byte[] payload) {
+        if (payload.length == 0 || Byte.toUnsignedInt(payload[0]) >> 3 == 0) {
+            return Optional.empty(); // a message begins with a field's number, which is never 0
+        }
+        try {
+            return Optional.of(decode(Messages.named(file, Optional.empty()), ByteBuffer.wrap(payload)));
+        } catch (SchemaException.InvalidData _) {
+            return Optional.empty();
+        }
+    }
+
+    private Decoded decode(Descriptor type, ByteBuffer bytes) {
         return new Decoded(ProtobufDecoder.decode(type, bytes, types), Optional.of(type.getFullName()));
     }
 }
