@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A small but whole coordinator: it counts how often each key was incremented. */
 final class Counters implements Coordinator {
     /** A reserved name that no feature uses. */
-    static final String TOPIC = "__share_group_state";
+    static final String TOPIC = "__cluster_metadata";
 
     static final CoordinatorType<State, Counters> TYPE = new CoordinatorType<>(
             "counters", "counter", TOPIC, Counters.class, InstantSource.system(), State::new, Counters::new);
