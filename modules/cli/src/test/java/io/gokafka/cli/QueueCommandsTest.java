@@ -7,6 +7,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.Acknowledgement;
+import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.DescribeGroup;
@@ -55,6 +56,19 @@ final class QueueCommandsTest {
         assertTrue(out.contains("1 record not written yet"), out);
         String json = shell.run("groups", "describe", "w", "--output", "json").out();
         assertTrue(json.contains("\"waiting\":null,\"inFlight\":null,\"retried\":3,\"dead\":4"), json);
+    }
+
+    @Test
+    void alterWarnsOfADeadLetterTopicWithoutThePrefix() {
+        cluster.answering(AlterGroupConfig.class, _ -> new AlterGroupConfig.Result());
+        String setting = "errors.deadletterqueue.topic.name=";
+        Shell.Result result = shell.run("groups", "alter", "w", "--config", setting + "dead");
+        assertEquals(0, result.code(), result.err());
+        assertTrue(result.err().contains("warning: dead-letter topic 'dead' does not begin with 'dlq.'"), result.err());
+        assertEquals(
+                "",
+                shell.run("groups", "alter", "w", "--config", setting + "dlq.w").err());
+        assertEquals("", shell.run("groups", "alter", "w", "--config", setting).err());
     }
 
     @Test

@@ -13,6 +13,9 @@ import java.util.Optional;
 
 /** Changes settings of a group, which need not exist yet. */
 final class GroupsAlterCommand implements Command {
+    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    private static final String USUAL_PREFIX = "dlq.";
+
     @Parameter(
             names = "--config",
             order = 1,
@@ -47,10 +50,24 @@ final class GroupsAlterCommand implements Command {
         try (GokafkaClient client = connection.connect(invocation)) {
             client.groups().alterSettings(name, changes);
         }
+        changes.forEach(change -> warnOfPrefix(invocation, change));
         output.showLine(
                 invocation.out(),
                 "altered group " + name,
                 json -> json.object().field("altered", name).endObject());
         return ExitCode.OK;
+    }
+
+    /** As in Kafka, the brokers accept such a name, and the fault shows only when a record dies. The brokers' prefix may be another. */
+    private static void warnOfPrefix(Invocation invocation, Change change) {
+        String topic = change.value().orElse("").strip();
+        if (change.name().equals(DEAD_LETTER_TOPIC) && !topic.isEmpty() && !topic.startsWith(USUAL_PREFIX)) {
+            invocation
+                    .terminal()
+                    .err()
+                    .println(
+                            "warning: dead-letter topic '" + topic + "' does not begin with '" + USUAL_PREFIX
+                                    + "'. Dead records will wait, unless the brokers' dead-letter-topic-prefix allows this name");
+        }
     }
 }
