@@ -98,6 +98,7 @@ public sealed interface Request<R extends Response>
                 RegisterSchema,
                 RemoveBroker,
                 ReportLeaders,
+                ReportStalledPartitions,
                 ResetShareStates,
                 ResumeLink,
                 ShareGroupHeartbeat,

@@ -94,6 +94,7 @@ public sealed interface Response
                 RegisterSchema.Result,
                 RemoveBroker.Result,
                 ReportLeaders.Result,
+                ReportStalledPartitions.Result,
                 ResetShareStates.Result,
                 ResumeLink.Result,
                 ShareAcknowledge.Result,

@@ -1,5 +1,7 @@
 package io.gokafka.broker.feature.contract;
 
+import io.gokafka.api.TopicPartition;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,6 +24,12 @@ public interface ShareGroups {
      * @param operation must not block, and its future must complete in a bounded time
      */
     <T> CompletableFuture<T> whileEmpty(String group, boolean create, Supplier<CompletableFuture<T>> operation);
+
+    /**
+     * Assigns partitions that no member fetches from to further members, for a limited time. Does nothing when the name belongs to no share group
+     * with members.
+     */
+    CompletableFuture<Void> reportStalled(String group, List<TopicPartition> partitions);
 
     /**
      * Names what deletes a share group's stored offsets and delivery state. Called at most once, while features are installed.

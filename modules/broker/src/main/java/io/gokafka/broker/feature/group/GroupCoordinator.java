@@ -130,7 +130,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
                 writer, membership, migration, new OffsetUpkeep(topics, settings, checks), sessions, clock, timeouts);
         this.shares = new ShareMembership(
                 writer,
-                new ShareDecisions(topics, settings.share().maxMembers()),
+                new ShareDecisions(topics, settings.share().maxMembers(), clock),
                 group -> settings.share().configOf(overrides.configsOf(group)),
                 transactions.level(),
                 clock,
@@ -186,6 +186,10 @@ public final class GroupCoordinator implements Coordinator.Transactional {
 
     CompletableFuture<Void> requireShareGroup(String group) {
         return ERRORS.translate(() -> shares.require(group));
+    }
+
+    CompletableFuture<Void> reportStalled(String group, List<TopicPartition> partitions) {
+        return ERRORS.translate(() -> shares.reportStalled(group, partitions));
     }
 
     <T> CompletableFuture<T> whileShareGroupIsEmpty(

@@ -1,9 +1,11 @@
 package io.gokafka.broker.feature.group;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.feature.contract.ShareGroups;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,6 +28,11 @@ final class ShareGroupService implements ShareGroups {
     @Override
     public <T> CompletableFuture<T> whileEmpty(String group, boolean create, Supplier<CompletableFuture<T>> operation) {
         return ask(group, coordinator -> coordinator.whileShareGroupIsEmpty(group, create, operation));
+    }
+
+    @Override
+    public CompletableFuture<Void> reportStalled(String group, List<TopicPartition> partitions) {
+        return ask(group, coordinator -> coordinator.reportStalled(group, partitions));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.group;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
@@ -94,6 +95,18 @@ final class ShareMembership {
         return writer.operations()
                 .readConfirmed(state -> {
                     requireShareGroup(state.group(name));
+                    return true;
+                })
+                .thenAccept(_ -> {});
+    }
+
+    /** Notes partitions that no member fetches from. Further members get these partitions with their next heartbeats. */
+    CompletableFuture<Void> reportStalled(String name, List<TopicPartition> partitions) {
+        Limits.checkGroup(name);
+        ShareGroupConfig config = configs.apply(name);
+        return writer.operations()
+                .readUnconfirmed(state -> {
+                    decisions.reportStalled(state.group(name), partitions, config);
                     return true;
                 })
                 .thenAccept(_ -> {});

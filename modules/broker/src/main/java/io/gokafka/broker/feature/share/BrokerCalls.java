@@ -89,12 +89,20 @@ final class BrokerCalls {
 
     /** Whether a share group exists, by the confirmed state of the group's coordinator. */
     boolean groupExists(String group) throws InterruptedException {
-        return repeat("the group's coordinator", Set.of(ErrorCode.TIMEOUT, ErrorCode.INDETERMINATE), timeout -> {
-            BrokerId broker = ask(kernel.self(), new FindCoordinator(group), timeout)
-                    .coordinator()
-                    .id();
-            return ask(broker, new CheckShareGroup(group), timeout).exists();
-        });
+        return repeat(
+                "the group's coordinator",
+                Set.of(ErrorCode.TIMEOUT, ErrorCode.INDETERMINATE),
+                timeout ->
+                        askGroupOnce(group, new CheckShareGroup(group), timeout).exists());
+    }
+
+    /** Asks the coordinator of a group's members once. */
+    <R extends Response> R askGroupOnce(String group, Request<R> request, Duration timeout)
+            throws InterruptedException {
+        BrokerId broker = ask(kernel.self(), new FindCoordinator(group), timeout)
+                .coordinator()
+                .id();
+        return ask(broker, request, timeout);
     }
 
     /** The number of the group's partition of the internal topic, which must exist. */

@@ -4,6 +4,7 @@ import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.MeasureQueues;
+import io.gokafka.api.request.ReportStalledPartitions;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
@@ -80,6 +81,10 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
         offsets.addTo(router);
         router.addBlocking(MeasureQueues.class, (request, _) -> meter.measure(request));
         router.addBlocking(DescribeQueues.class, (_, _) -> new DescribeQueues.Result(upkeep.queues()));
+        router.add(
+                ReportStalledPartitions.class,
+                (request, _) -> groups.reportStalled(request.group(), request.partitions())
+                        .thenApply(_ -> new ReportStalledPartitions.Result()));
         groups.beforeDeletion(offsets::deleteAll);
 
         context.addJob(Worker.of("share-locks", TICK_INTERVAL, () -> {
@@ -88,6 +93,7 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
             deadLetters.tick(queues.all());
         }));
         context.addJob(Worker.of("share-upkeep", ShareUpkeep.INTERVAL, upkeep::look));
+        context.addJob(Worker.of("share-stalls", StallReporter.INTERVAL, new StallReporter(services, queues)::look));
         context.provide(QueueUsage.class, upkeep);
     }
 

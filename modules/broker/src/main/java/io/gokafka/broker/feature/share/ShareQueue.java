@@ -225,6 +225,11 @@ final class ShareQueue {
         return Math.min(delayed, Math.max(1, paused));
     }
 
+    /** How long no member has fetched or acknowledged, in nanoseconds; 0 while a fetch waits. */
+    long nanosUnused() {
+        return waiting.isEmpty() ? services.nanos() - lastUsed : 0;
+    }
+
     void watch(WakeUp fetch) {
         waiting.add(fetch);
     }

@@ -11,6 +11,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.MeasureQueues;
 import io.gokafka.api.request.OpenShareState;
+import io.gokafka.api.request.ReportStalledPartitions;
 import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareAcknowledge;
 import io.gokafka.api.request.ShareFetch;
@@ -45,6 +46,7 @@ final class ShareRules {
         rules.add(ListShareStates.class, (r, who) -> who.mustBeBroker().ask(r));
         rules.add(ResetShareStates.class, (r, who) -> who.mustBeBroker().ask(r));
         rules.add(CheckShareGroup.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(ReportStalledPartitions.class, (r, who) -> who.mustBeBroker().ask(r));
         rules.add(MeasureQueues.class, (r, who) -> who.mustBeBroker().ask(r));
     }
 

@@ -94,6 +94,7 @@ import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
+import io.gokafka.api.request.ReportStalledPartitions;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ResumeLink;
@@ -264,6 +265,7 @@ public final class Changes {
                     ListShareStates _,
                     CheckShareGroup _,
                     MeasureQueues _,
+                    ReportStalledPartitions _,
                     DescribeProducers _,
                     DescribeQuotas _,
                     DescribeReplicas _,

@@ -39,6 +39,7 @@ import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
+import io.gokafka.api.request.ReportStalledPartitions;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.ShareFetch;
@@ -68,6 +69,7 @@ final class CallRules {
             CloseShareSession.class,
             MeasureQueues.class,
             OpenShareState.class,
+            ReportStalledPartitions.class,
             WriteShareStates.class,
             CheckAccess.class,
             CommitOffsets.class,

@@ -9,6 +9,8 @@ import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareGroupHeartbeat;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.Outcome;
@@ -36,12 +38,14 @@ public final class ShareDecisions {
 
     private final Topics topics;
     private final ShareTargets targets;
+    private final StalledPartitions stalled;
     private final int maxMembers;
 
     /** For the groups of one coordinator. */
-    public ShareDecisions(Topics topics, int maxMembers) {
+    public ShareDecisions(Topics topics, int maxMembers, CoordinatorClock clock) {
         this.topics = topics;
         this.targets = new ShareTargets(topics);
+        this.stalled = new StalledPartitions(topics, clock);
         this.maxMembers = maxMembers;
     }
 
@@ -72,6 +76,11 @@ public final class ShareDecisions {
                         isTold ? Optional.of(List.copyOf(after.assigned())) : Optional.empty()));
     }
 
+    /** Notes partitions that no member fetches from; see {@link StalledPartitions}. */
+    public void reportStalled(Group group, List<TopicPartition> partitions, ShareGroupConfig config) {
+        stalled.report(group, partitions, config);
+    }
+
     /** Removes a member; nothing when the group lacks it, so that leaving can be repeated. */
     public static List<GroupRecord> removal(Group group, String memberId) {
         return group.shareMembers().containsKey(memberId)
@@ -85,6 +94,7 @@ public final class ShareDecisions {
     /** Frees what is remembered of all groups but those that pass a test. */
     public void retain(Predicate<String> isKept) {
         targets.retain(isKept);
+        stalled.retain(isKept);
     }
 
     /** A share group in a list of groups. */
@@ -166,7 +176,8 @@ public final class ShareDecisions {
     private ShareMember updated(Group group, ShareMember before, ShareGroupHeartbeat request, RequestContext caller) {
         SortedSet<String> subscribed =
                 request.topics().<SortedSet<String>>map(TreeSet::new).orElse(before.topics());
-        SortedSet<TopicPartition> target = targets.of(group, request.memberId(), subscribed);
+        SortedSet<TopicPartition> target = PartitionSets.union(
+                targets.of(group, request.memberId(), subscribed), stalled.of(group, request.memberId(), subscribed));
         long hash = topicIdHash(target);
         int groupEpoch = group.shareEpoch().orElse(0);
         boolean isReassigned = !target.equals(before.assigned()) || hash != before.topicIdHash();

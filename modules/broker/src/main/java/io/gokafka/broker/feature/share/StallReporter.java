@@ -1,0 +1,92 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ReportStalledPartitions;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Finds the queues that have unfinished records and no member that fetches, and reports them to their groups' coordinators. A stalled member
+ * goes on with its heartbeats, so only the partition's leader can notice the stall.
+ *
+ * <p>Threading: one worker calls {@link #look}, which blocks. Each report has a virtual thread.
+ */
+final class StallReporter {
+    static final Duration INTERVAL = Duration.ofMillis(500);
+
+    /** For the next look, the report, and the next member's first fetch. */
+    private static final Duration MARGIN = Duration.ofSeconds(2);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final int MOST_REPORTS = 32;
+    private static final Logger LOG = System.getLogger(StallReporter.class.getName());
+
+    private final ShareServices services;
+    private final ShareQueues queues;
+    private final Semaphore reports = new Semaphore(MOST_REPORTS);
+
+    /** The queues that were reported lately, each with the moment from which it is reported again. */
+    private final Map<ShareState.Key, Long> reported = new ConcurrentHashMap<>();
+
+    StallReporter(ShareServices services, ShareQueues queues) {
+        this.services = services;
+        this.queues = queues;
+    }
+
+    /** As long as possible, so that slow members keep their partitions. Another member must have the partition when the locks end. */
+    private static Duration patience(ShareGroupConfig config) {
+        Duration latest =
+                config.recordLockDuration().minus(config.heartbeatInterval()).minus(MARGIN);
+        Duration half = config.recordLockDuration().dividedBy(2);
+        return latest.compareTo(half) > 0 ? latest : half;
+    }
+
+    void look() throws InterruptedException {
+        reported.values().removeIf(services.clock()::isPast);
+        Map<String, List<ShareState.Key>> byGroup = new LinkedHashMap<>();
+        for (ShareQueue queue : queues.all()) {
+            if (!reported.containsKey(queue.key()) && isStalled(queue)) {
+                reported.put(
+                        queue.key(), services.clock().deadline(queue.config().heartbeatInterval()));
+                byGroup.computeIfAbsent(queue.key().group(), _ -> new ArrayList<>())
+                        .add(queue.key());
+            }
+        }
+        for (Map.Entry<String, List<ShareState.Key>> group : byGroup.entrySet()) {
+            reports.acquire();
+            Thread.ofVirtual().name("share-stall-report").start(() -> report(group.getKey(), group.getValue()));
+        }
+    }
+
+    /** Locked records count too: they need a member as soon as their locks end. */
+    private static boolean isStalled(ShareQueue queue) {
+        return queue.nanosUnused() >= patience(queue.config()).toNanos()
+                && (queue.look(SharePartition::locked) > 0 || queue.nanosUntilWork() == 0)
+                && queue.isOpen();
+    }
+
+    private void report(String group, List<ShareState.Key> keys) {
+        try {
+            List<TopicPartition> partitions = keys.stream()
+                    .flatMap(key -> services.image().topic(key.topicId()).stream()
+                            .map(topic -> new TopicPartition(topic.name(), key.partition())))
+                    .toList();
+            var _ = services.calls().askGroupOnce(group, new ReportStalledPartitions(group, partitions), TIMEOUT);
+        } catch (RequestException | InterruptedException e) {
+            keys.forEach(reported::remove);
+            LOG.log(Level.DEBUG, "stalled partitions of a share group will be reported again: {0}", e.getMessage());
+        } finally {
+            reports.release();
+        }
+    }
+}
