@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** Runs many seeds. Ends with status 1 after a violation, which it prints with the last events. */
 public final class Main {
@@ -30,6 +32,8 @@ public final class Main {
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong events = new AtomicLong();
     private final AtomicLong violations = new AtomicLong();
+    private final AtomicLong repeated = new AtomicLong();
+    private final ReadWriteLock turns = new ReentrantReadWriteLock();
     private final long startedAt = System.nanoTime();
     private final AtomicLong reportAt = new AtomicLong(startedAt + REPORT_NANOS);
 
@@ -74,6 +78,9 @@ public final class Main {
             worker.join();
         }
         report("done");
+        if (repeated.get() > 0) {
+            System.out.println(repeated + " seeds failed beside other seeds, and were judged by a run of their own");
+        }
         return violations.get() == 0 && done.get() == end - first;
     }
 
@@ -91,7 +98,7 @@ public final class Main {
         Runs runs = runs();
         for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
             try {
-                events.addAndGet(runs.run(seed).events());
+                events.addAndGet(run(runs, seed).events());
                 if (options.containsKey("trace")) {
                     System.out.println(runs.trace());
                 }
@@ -100,6 +107,30 @@ public final class Main {
             }
             done.incrementAndGet();
             reportNowAndThen();
+        }
+    }
+
+    /**
+     * The threads share the JDK's locks. A simulated thread that waits for such a lock leaves simulated time, and its run fails. So a failed seed
+     * runs again while no other seed runs. A seed is always the same run, so a broken rule breaks again.
+     */
+    private Simulation.Result run(Runs runs, long seed) {
+        turns.readLock().lock();
+        try {
+            return runs.run(seed);
+        } catch (Violation violation) {
+            if (options.getOrDefault("threads", "1").equals("1")) {
+                throw violation;
+            }
+        } finally {
+            turns.readLock().unlock();
+        }
+        repeated.incrementAndGet();
+        turns.writeLock().lock();
+        try {
+            return runs.run(seed);
+        } finally {
+            turns.writeLock().unlock();
         }
     }
 
