@@ -67,6 +67,8 @@ class ConsoleApiIT {
                 () -> read(topic, "committed=true").size() == 100);
         assertEquals(
                 IntStream.range(0, 100).mapToObj(Integer::toString).toList(), read(topic, "committed=true&limit=7"));
+        assertEquals(
+                read(topic, "committed=true").reversed(), read(topic, "committed=true&limit=7&direction=backward"));
         assertEquals(List.of("90", "99"), read(topic, "regex=true&in=value&search=" + Web.encoded("^9[09]$")));
         assertEquals(100, read(topic, "search=ABORT").size());
         assertEquals("99", read(topic, "from=newest&limit=5").getLast());
@@ -158,12 +160,28 @@ class ConsoleApiIT {
             refused(403, "lacks the right", cluster.https(node, "/api/v1/" + path.replace("*", topic), other));
         }
         for (String path :
-                "/metrics /api/v1/overview /api/v1/moves /api/v1/brokers/node1/replicas /api/v1/users /api/v1/acls"
+                "/metrics /api/v1/overview /api/v1/moves /api/v1/brokers/node1/replicas /api/v1/users /api/v1/acls /api/v1/quotas"
                         .split(" ")) {
             refused(403, "on the cluster", cluster.https(node, path, owner));
             assertEquals(401, node.status(path));
         }
         String token = cluster.token("admin", Duration.ofHours(1));
+        try (var producer = cluster.admin().producer("transactional.id", topic)) {
+            producer.initTransactions();
+        }
+        Await.until(
+                "the producer is listed",
+                Kafka.PATIENCE,
+                () -> cluster.https(
+                                node,
+                                "/api/v1/transactions?search=" + topic,
+                                cluster.trust().withToken(() -> token))
+                        .body()
+                        .contains(topic));
+        assertTrue(cluster.https(node, "/api/v1/transactions", other).body().startsWith("{\"total\":0,"));
+        for (String path : List.of("transactions/", "schemas/")) {
+            refused(403, "lacks the right", cluster.https(node, "/api/v1/" + path + topic, other));
+        }
         assertTrue(cluster.https(node, "/metrics", cluster.trust().withToken(() -> token))
                 .body()
                 .contains("\ngokafka_certificate_expiry_timestamp_seconds "));
