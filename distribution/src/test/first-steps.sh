@@ -6,7 +6,7 @@ set -euo pipefail
 root=$(cd "$(dirname "$0")/../../.." && pwd -P)
 sarama=/usr/share/gocode/src/github.com/Shopify/sarama
 spring=$root/examples/spring
-export NODE_PATH=$root/target/node_modules
+export NODE_PATH=$root/distribution/target/node_modules
 
 # The pages name the default ports, so the brokers get a network of their own.
 if [ -z "${OWN_NETWORK:-}" ]; then
