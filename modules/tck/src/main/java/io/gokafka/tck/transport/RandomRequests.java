@@ -9,6 +9,7 @@ import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.storage.LogSlice;
@@ -161,6 +162,7 @@ public final class RandomRequests {
             case Failure failure -> new Failure(failure.code(), failure.message(), failure.leader());
             case Produce(var topic, var _, var partition, var acks, var batch, var timeout, var transaction) ->
                 new Produce(topic, Optional.empty(), partition, acks, batch, timeout, transaction);
+            case ShareFetch fetch -> fetch.atMost(4096); // a transport may lower a large limit
             case DescribeQuotas.Result answer -> {
                 var quotas = new HashMap<>(answer.quotas());
                 quotas.values().removeIf(Map::isEmpty);
