@@ -20,7 +20,7 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
      * @param groups how many groups have offsets in these topics
      * @param acls how many ACLs would be copied
      * @param quotas how many users, client ids and addresses would get quotas
-     * @param users those who have a password at the source and none here. No source tells its passwords
+     * @param users the users who have a password at the source and none here. A link cannot copy passwords
      * @param notes what would be left out, each in a sentence or two
      * @param obstacles why the link cannot be created, each in a sentence or two
      */

@@ -26,7 +26,7 @@ public record DescribeLinks(Optional<String> name) implements Request<DescribeLi
      * A link.
      *
      * @param rateLimit in bytes a second; 0 for no limit
-     * @param topics sorted by name; without those that a rule denies to the client
+     * @param topics sorted by name; topics that an ACL denies to the client are left out
      */
     public record Link(
             LinkSummary summary, String sourceClusterId, LinkScope scope, long rateLimit, List<Topic> topics) {

@@ -30,7 +30,7 @@ public record DescribeSchema(int id, Detail detail) implements Request<DescribeS
     /**
      * The schema.
      *
-     * @param dependencies the schemas that it references, directly or not; each comes after those that it references
+     * @param dependencies the directly and indirectly referenced schemas; each schema follows its own references
      * @param versions the versions that have this id, also softly deleted ones; without the subjects that the client may not read
      */
     public record Result(

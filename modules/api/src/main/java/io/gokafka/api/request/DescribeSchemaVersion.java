@@ -18,7 +18,7 @@ public record DescribeSchemaVersion(String subject, int version, boolean include
     /**
      * The version.
      *
-     * @param dependencies the schemas that it references, directly or not; each comes after those that it references
+     * @param dependencies the directly and indirectly referenced schemas; each schema follows its own references
      * @param referencedBy the versions whose schemas reference this version, also softly deleted ones; without the subjects that the client
      *     may not describe
      */

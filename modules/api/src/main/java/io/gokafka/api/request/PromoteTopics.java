@@ -31,7 +31,7 @@ public record PromoteTopics(String link, List<String> topics, Mode mode) impleme
     /**
      * The change is stored.
      *
-     * @param topics the topics that match, sorted; those that were promoted before too
+     * @param topics the matching topics, sorted; topics that were promoted before are included
      */
     public record Result(List<String> topics) implements Response {
         public Result {

@@ -70,7 +70,7 @@ public record ShareFetch(
      * The answer, given once the acknowledgements are on a majority's disks.
      *
      * @param lockDuration how long the member holds the acquired records
-     * @param partitions those that the request named, and those of the session that have records or a failure
+     * @param partitions the request's partitions, and the session's partitions that have records or a failure
      */
     public record Result(Duration lockDuration, List<PartitionResult> partitions) implements Response {
         public Result {

@@ -20,7 +20,7 @@ public interface SourceAccess {
     /**
      * The ACLs.
      *
-     * @param acls those that gokafka can express
+     * @param acls the ACLs that gokafka can express
      * @param foreign those of kinds that gokafka lacks
      */
     record Acls(List<Acl> acls, List<ForeignAcl> foreign) {
@@ -41,7 +41,7 @@ public interface SourceAccess {
     /**
      * The quotas.
      *
-     * @param quotas those that gokafka can express
+     * @param quotas the quotas that gokafka can express
      * @param foreign descriptions of the others, for people
      */
     record Quotas(Map<QuotaEntity, Map<QuotaType, Double>> quotas, List<String> foreign) {

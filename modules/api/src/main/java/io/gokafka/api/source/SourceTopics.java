@@ -36,7 +36,7 @@ public interface SourceTopics {
      * The settings of a topic, under Kafka's names.
      *
      * @param effective all values that are in force, including the source's defaults
-     * @param overridden the names of those that are set on the topic itself
+     * @param overridden the names of the settings that are set on the topic itself
      */
     record Settings(Map<String, String> effective, Set<String> overridden) {
         public Settings {

@@ -57,7 +57,7 @@ final class FieldCondition {
                 return found;
             }
         } catch (IOException _) {
-            // no JSON
+            // The text is not JSON, so the text has no fields. A StringReader has no other failure.
         }
         return path.isEmpty() && holds(text) ? List.of("$") : List.of();
     }

@@ -91,7 +91,7 @@ public final class ShareDecisions {
                 : List.of();
     }
 
-    /** Frees what is remembered of all groups but those that pass a test. */
+    /** Forgets the targets and stalled partitions of each group that {@code isKept} rejects. */
     public void retain(Predicate<String> isKept) {
         targets.retain(isKept);
         stalled.retain(isKept);

@@ -50,7 +50,7 @@ final class ShareTargets {
         return targets.partitions.getOrDefault(memberId, PartitionSets.NONE);
     }
 
-    /** Frees the targets of all groups but those that pass a test. */
+    /** Frees the targets of each group that {@code isKept} rejects. */
     void retain(Predicate<String> isKept) {
         byGroup.keySet().removeIf(isKept.negate());
     }

@@ -85,7 +85,7 @@ final class StalledPartitions {
         return partitions;
     }
 
-    /** Forgets old reports, and the reports of all groups but those that pass a test. */
+    /** Forgets old reports, and the reports of each group that {@code isKept} rejects. */
     void retain(Predicate<String> isKept) {
         byGroup.values().forEach(stalls -> stalls.values().removeIf(stall -> clock.isPast(stall.deadline)));
         byGroup.entrySet().removeIf(each -> each.getValue().isEmpty() || !isKept.test(each.getKey()));

@@ -9,7 +9,7 @@ import java.util.List;
  * A schema with its id. Immutable.
  *
  * @param meaning see {@link SchemaContent#meaning}
- * @param dependencies the direct and indirect references; each comes after those that it references
+ * @param dependencies the direct and indirect references; each schema follows its own references
  */
 public record StoredSchema(int id, SchemaContent content, String meaning, List<SchemaDependency> dependencies) {
     /** What the objects around a schema or a version take in memory, roughly. */
