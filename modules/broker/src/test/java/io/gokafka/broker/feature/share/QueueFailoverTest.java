@@ -1,0 +1,89 @@
+package io.gokafka.broker.feature.share;
+
+import static io.gokafka.api.request.AcknowledgeType.ACCEPT;
+import static io.gokafka.api.request.AcknowledgeType.RELEASE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.ShareAcknowledge;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.broker.fake.FakeGroup;
+import io.gokafka.tck.consensus.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Commits of the stored state, and changes of leaders. */
+final class QueueFailoverTest extends QueueFixture {
+    @Test
+    void anAcknowledgementIsAnsweredOnlyOnceItIsCommitted() {
+        produce("a");
+        ann.receive(1);
+        FakeGroup state = world.group(ShareCoordinator.TOPIC, 0);
+        long entries = stateEnd();
+        state.holdCommits();
+        CompletableFuture<ShareAcknowledge.Result> answer = ann.send(0, RELEASE);
+        Await.until("the write is appended", () -> stateEnd() > entries);
+        assertFalse(answer.isDone());
+        state.commitsAtOnce();
+        state.commit();
+        assertEquals(
+                Optional.empty(), Await.result(answer).partitions().getFirst().failure());
+    }
+
+    @Test
+    void locksOutliveAChangeOfTheStatesLeader() {
+        produce("a", "b");
+        ann.receive(2);
+        FakeGroup state = world.group(ShareCoordinator.TOPIC, 0);
+        long entries = stateEnd();
+        state.holdCommits();
+        CompletableFuture<ShareAcknowledge.Result> answer = ann.send(0, ACCEPT);
+        Await.until("the write is appended", () -> stateEnd() > entries);
+        state.follow(Optional.empty());
+        state.truncateUncommitted();
+        state.commitsAtOnce();
+        state.lead();
+        assertEquals(
+                Optional.empty(), Await.result(answer).partitions().getFirst().failure());
+        assertEquals(1, figures().startOffset());
+        assertEquals(List.of(), bob.receive(9));
+        assertEquals(Optional.empty(), ann.acknowledge(1, ACCEPT));
+    }
+
+    @Test
+    void aNewLeaderDeliversWhatWasNotAcknowledged() {
+        produce("a", "b", "c", "d");
+        ann.receive(4);
+        ann.acknowledge(1, ACCEPT, RELEASE);
+        world.group(TOPIC, 0).follow(Optional.empty());
+        assertEquals(Optional.of(ErrorCode.NO_LEADER), ann.acknowledge(0, ACCEPT));
+        world.group(TOPIC, 0).lead();
+        assertEquals(List.of("a#1", "c#2", "d#1"), bob.receive(9));
+    }
+
+    @Test
+    void aLeaderThatWasReplacedDeliversNothing() {
+        ann.receive(1);
+        produce("a");
+        world.group(TOPIC, 0).becomeStale();
+        ShareFetch.PartitionResult result =
+                Await.result(ann.fetch(1, Duration.ZERO)).partitions().getFirst();
+        assertEquals(List.of(), result.acquired());
+        assertEquals(Optional.of(ErrorCode.NO_LEADER), result.failure().map(Failure::code));
+    }
+
+    private long stateEnd() {
+        return world.hosted
+                .find(ShareCoordinator.TOPIC, 0)
+                .orElseThrow()
+                .replica()
+                .log()
+                .bounds()
+                .endOffset();
+    }
+}
