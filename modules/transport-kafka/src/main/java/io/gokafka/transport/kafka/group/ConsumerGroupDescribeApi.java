@@ -5,11 +5,8 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
-import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
-import io.gokafka.transport.kafka.api.AuthorizedOperations;
 import io.gokafka.transport.kafka.api.Call;
-import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,11 +22,12 @@ final class ConsumerGroupDescribeApi implements Api<ConsumerGroupDescribeRequest
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte CONSUMER_MEMBER = 1;
 
-    private final Requests requests;
+    private final GroupDescriptions<DescribedGroup> descriptions;
     private final TopicDirectory topics;
 
     ConsumerGroupDescribeApi(Requests requests, TopicDirectory topics) {
-        this.requests = requests;
+        this.descriptions =
+                new GroupDescriptions<>(requests, GroupType.CONSUMER, this::group, ConsumerGroupDescribeApi::failed);
         this.topics = topics;
     }
 
@@ -51,36 +49,19 @@ final class ConsumerGroupDescribeApi implements Api<ConsumerGroupDescribeRequest
     @Override
     public CompletableFuture<ConsumerGroupDescribeResponseData> answer(
             ConsumerGroupDescribeRequestData request, Call call) {
-        boolean asked = request.includeAuthorizedOperations();
-        List<CompletableFuture<DescribedGroup>> groups = request.groupIds().stream()
-                .map(group -> describe(group, AuthorizedOperations.group(asked, group, call), call))
-                .toList();
-        return Answers.all(groups).thenApply(done -> new ConsumerGroupDescribeResponseData().setGroups(done));
+        return descriptions
+                .of(request.groupIds(), request.includeAuthorizedOperations(), call)
+                .thenApply(groups -> new ConsumerGroupDescribeResponseData().setGroups(groups));
     }
 
-    private CompletableFuture<DescribedGroup> describe(String group, int operations, Call call) {
-        if (group.isEmpty()) {
-            return CompletableFuture.completedFuture(failed(group, Errors.INVALID_GROUP_ID, "the group has no name"));
-        }
-        return Answers.map(
-                requests.submit(new DescribeGroup(group), call.context()),
-                found -> found.type() == GroupType.CONSUMER
-                        ? group(found).setAuthorizedOperations(operations)
-                        : failed(
-                                group,
-                                Errors.GROUP_ID_NOT_FOUND,
-                                "group '" + group + "' is not a consumer group, but a " + GroupNames.of(found.type())
-                                        + " one"),
-                failure -> failed(group, KafkaErrors.coordinator(failure.code()), failure.message()));
-    }
-
-    private DescribedGroup group(DescribeGroup.Result group) {
+    private DescribedGroup group(DescribeGroup.Result group, int operations) {
         return new DescribedGroup()
                 .setGroupId(group.name())
                 .setGroupState(GroupNames.of(group.state()))
                 .setGroupEpoch(group.epoch())
                 .setAssignmentEpoch(group.epoch())
                 .setAssignorName(group.protocol())
+                .setAuthorizedOperations(operations)
                 .setMembers(group.members().stream().map(this::member).toList());
     }
 

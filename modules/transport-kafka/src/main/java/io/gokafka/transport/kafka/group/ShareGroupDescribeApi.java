@@ -4,13 +4,9 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
-import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
-import io.gokafka.transport.kafka.api.AuthorizedOperations;
 import io.gokafka.transport.kafka.api.Call;
-import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
@@ -23,11 +19,12 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Describes share groups. */
 final class ShareGroupDescribeApi implements Api<ShareGroupDescribeRequestData> {
-    private final Requests requests;
+    private final GroupDescriptions<DescribedGroup> descriptions;
     private final TopicDirectory topics;
 
     ShareGroupDescribeApi(Requests requests, TopicDirectory topics) {
-        this.requests = requests;
+        this.descriptions =
+                new GroupDescriptions<>(requests, GroupType.SHARE, this::group, ShareGroupDescribeApi::failed);
         this.topics = topics;
     }
 
@@ -48,36 +45,19 @@ final class ShareGroupDescribeApi implements Api<ShareGroupDescribeRequestData> 
 
     @Override
     public CompletableFuture<ShareGroupDescribeResponseData> answer(ShareGroupDescribeRequestData request, Call call) {
-
-        boolean asked = request.includeAuthorizedOperations();
-        List<CompletableFuture<DescribedGroup>> groups = request.groupIds().stream()
-                .map(group -> describe(group, AuthorizedOperations.group(asked, group, call), call))
-                .toList();
-        return Answers.all(groups).thenApply(done -> new ShareGroupDescribeResponseData().setGroups(done));
+        return descriptions
+                .of(request.groupIds(), request.includeAuthorizedOperations(), call)
+                .thenApply(groups -> new ShareGroupDescribeResponseData().setGroups(groups));
     }
 
-    private CompletableFuture<DescribedGroup> describe(String group, int operations, Call call) {
-        if (group.isEmpty()) {
-            return CompletableFuture.completedFuture(failed(group, Errors.INVALID_GROUP_ID, "the group has no name"));
-        }
-        return Answers.map(
-                requests.submit(new DescribeGroup(group), call.context()),
-                found -> found.type() == GroupType.SHARE
-                        ? group(found).setAuthorizedOperations(operations)
-                        : failed(
-                                group,
-                                Errors.GROUP_ID_NOT_FOUND,
-                                "group '" + group + "' is not a share group, but a consumer group"),
-                failure -> failed(group, KafkaErrors.coordinator(failure.code()), failure.message()));
-    }
-
-    private DescribedGroup group(DescribeGroup.Result group) {
+    private DescribedGroup group(DescribeGroup.Result group, int operations) {
         return new DescribedGroup()
                 .setGroupId(group.name())
                 .setGroupState(GroupNames.of(group.state()))
                 .setGroupEpoch(group.epoch())
                 .setAssignmentEpoch(group.epoch())
                 .setAssignorName(group.protocol())
+                .setAuthorizedOperations(operations)
                 .setMembers(group.members().stream().map(this::member).toList());
     }
 
