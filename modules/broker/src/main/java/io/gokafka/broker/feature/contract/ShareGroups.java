@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.contract;
 
 import io.gokafka.api.TopicPartition;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,6 +31,12 @@ public interface ShareGroups {
      * with members.
      */
     CompletableFuture<Void> reportStalled(String group, List<TopicPartition> partitions);
+
+    /**
+     * For each share group of this broker, the topics with more than one subscriber. The result may be out of date, and lacks the groups whose
+     * coordinator cannot be read.
+     */
+    CompletableFuture<Map<String, List<String>>> sharedTopics();
 
     /**
      * Names what deletes a share group's stored offsets and delivery state. Called at most once, while features are installed.

@@ -192,6 +192,10 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return ERRORS.translate(() -> shares.reportStalled(group, partitions));
     }
 
+    CompletableFuture<Map<String, List<String>>> sharedTopics() {
+        return shares.sharedTopics();
+    }
+
     <T> CompletableFuture<T> whileShareGroupIsEmpty(
             String group, boolean create, Supplier<CompletableFuture<T>> operation) {
         return ERRORS.translate(() -> shares.whileEmpty(group, create, operation));

@@ -6,7 +6,9 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,6 +35,15 @@ final class ShareGroupService implements ShareGroups {
     @Override
     public CompletableFuture<Void> reportStalled(String group, List<TopicPartition> partitions) {
         return ask(group, coordinator -> coordinator.reportStalled(group, partitions));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, List<String>>> sharedTopics() {
+        Map<String, List<String>> all = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(coordinators.leading().stream()
+                        .map(coordinator -> coordinator.sharedTopics().thenAccept(all::putAll))
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((_, _) -> all);
     }
 
     @Override

@@ -21,10 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Drives the share groups of one partition: brings requests to {@link ShareDecisions}, and removes silent members. The deadlines of members are
@@ -110,6 +112,23 @@ final class ShareMembership {
                     return true;
                 })
                 .thenAccept(_ -> {});
+    }
+
+    /** For each share group, the topics with more than one subscriber. The result may be out of date. */
+    CompletableFuture<Map<String, List<String>>> sharedTopics() {
+        return writer.operations()
+                .readUnconfirmed(state -> state.groups().stream()
+                        .filter(group -> group.shareMembers().size() > 1)
+                        .collect(Collectors.toMap(Group::name, ShareMembership::sharedTopicsOf)));
+    }
+
+    private static List<String> sharedTopicsOf(Group group) {
+        Map<String, Integer> subscribers = new TreeMap<>();
+        group.shareMembers()
+                .values()
+                .forEach(member -> member.topics().forEach(topic -> subscribers.merge(topic, 1, Integer::sum)));
+        subscribers.values().removeIf(count -> count == 1);
+        return List.copyOf(subscribers.keySet());
     }
 
     /** Runs an operation on a group without members, and refuses new members until the operation has ended. */

@@ -94,6 +94,8 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
         }));
         context.addJob(Worker.of("share-upkeep", ShareUpkeep.INTERVAL, upkeep::look));
         context.addJob(Worker.of("share-stalls", StallReporter.INTERVAL, new StallReporter(services, queues)::look));
+        context.addJob(
+                Worker.of("share-progress", ProgressWatch.INTERVAL, new ProgressWatch(services, groups, meter)::look));
         context.provide(QueueUsage.class, upkeep);
     }
 

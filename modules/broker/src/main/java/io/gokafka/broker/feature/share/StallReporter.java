@@ -17,7 +17,7 @@ import java.util.concurrent.Semaphore;
 
 /**
  * Finds the queues that have unfinished records and no member that fetches, and reports them to their groups' coordinators. A stalled member
- * goes on with its heartbeats, so only the partition's leader can notice the stall.
+ * goes on with its heartbeats, so its session does not end. {@link ProgressWatch} covers the queues that are not loaded.
  *
  * <p>Threading: one worker calls {@link #look}, which blocks. Each report has a virtual thread.
  */

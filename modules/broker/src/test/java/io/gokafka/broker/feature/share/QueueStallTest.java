@@ -6,6 +6,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SharedPartition;
+import io.gokafka.broker.thread.Worker;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
@@ -34,13 +35,45 @@ final class QueueStallTest extends QueueFixture {
 
     @Test
     void recordsThatNobodyFetchesGetAnotherMember() {
-        ask(new CreatePartitions(TOPIC, 2, List.of(), false));
-        assignment("ann");
-        assertEquals(List.of(1), assignment("bob"));
+        joinBoth();
         assertEquals(List.of(), ann.receive(1));
         produce("a");
         world.passForGroups(Duration.ofSeconds(23));
         Await.until("bob has both partitions", () -> assignment("bob").equals(List.of(0, 1)));
+    }
+
+    @Test
+    void aPartitionThatNobodyHasFetchedInTheLeadersTermGetsAnotherMember() {
+        joinBoth();
+        produce("a");
+        assertEquals(List.of("a#1"), ann.receive(1));
+        world.group(TOPIC, 0).lead();
+        passUntilBobHasBothPartitions();
+        assertEquals(List.of("a#1"), bob.receive(1));
+    }
+
+    @Test
+    void aPartitionThatNobodyHasEverFetchedGetsAnotherMember() {
+        joinBoth();
+        assertEquals(List.of(), new Member("bob", new SharedPartition(TOPIC, 1)).receive(1));
+        produce("a");
+        passUntilBobHasBothPartitions();
+        assertEquals(List.of("a#1"), bob.receive(1));
+    }
+
+    private void joinBoth() {
+        ask(new CreatePartitions(TOPIC, 2, List.of(), false));
+        assignment("ann");
+        assertEquals(List.of(1), assignment("bob"));
+    }
+
+    /** Ann stays a member. {@link GroupProgressTest} checks the times. */
+    private void passUntilBobHasBothPartitions() {
+        Await.until("bob has both partitions", () -> {
+            world.passForGroups(Duration.ofSeconds(1));
+            jobs.forEach(Worker::wake);
+            return assignment("ann").contains(0) && assignment("bob").equals(List.of(0, 1));
+        });
     }
 
     /** Joins, or joins again, because that answer always has the member's partitions. */

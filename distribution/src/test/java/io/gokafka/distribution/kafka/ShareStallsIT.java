@@ -1,0 +1,68 @@
+package io.gokafka.distribution.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
+
+import io.gokafka.distribution.Await;
+import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.TestCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One of two share consumers stops polling, and goes on with its heartbeats. Each consumer has one partition. */
+@Tag("long")
+final class ShareStallsIT {
+    private static final Duration LOCK = Duration.ofSeconds(6);
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOtherWorkerGetsTheRecordsOfAStalledWorker(boolean leaderDies, @TempDir Path folder) throws IOException {
+        try (TestCluster cluster = TestCluster.ofThree(
+                        folder, "group-share-heartbeat-interval=500ms", "group-share-min-record-lock-duration=1s");
+                Queue queue = new Queue(
+                        new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster)),
+                        "jobs",
+                        2,
+                        "share.record.lock.duration.ms",
+                        Long.toString(LOCK.toMillis()));
+                var stalling = queue.worker("client.id", "stalling");
+                var other = queue.worker("client.id", "other")) {
+            Await.until("each worker has one partition", Kafka.PATIENCE, () -> {
+                stalling.poll(Queue.POLL);
+                other.poll(Queue.POLL);
+                return assigned(queue, "stalling").size() == 1
+                        && assigned(queue, "other").size() == 1;
+            });
+            // After this record, the other worker has no fetch from an earlier assignment under way.
+            queue.kafka.fill(queue.name, assigned(queue, "other").getFirst(), 1);
+            assertEquals(List.of("0#1"), Queue.accept(other, 1));
+            int partition = assigned(queue, "stalling").getFirst();
+            BrokerNode leader = cluster.leader(queue.name, partition);
+            queue.kafka.fill(queue.name, partition, 1);
+            assertEquals(1, Queue.receive(stalling).size());
+            if (leaderDies) {
+                leader.kill();
+            }
+
+            // The margin is for a busy machine. The stalled worker would leave the group only after five minutes.
+            var records = assertTimeout(LOCK.multipliedBy(3), () -> Queue.receive(other));
+            assertEquals(partition, records.getFirst().partition());
+            assertEquals(2, queue.describe().members().size());
+        }
+    }
+
+    private static List<Integer> assigned(Queue queue, String client) {
+        return queue.describe().members().stream()
+                .filter(member -> member.clientId().equals(client))
+                .flatMap(member -> member.assignment().topicPartitions().stream())
+                .map(each -> each.partition())
+                .toList();
+    }
+}

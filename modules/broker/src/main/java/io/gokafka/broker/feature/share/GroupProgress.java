@@ -1,0 +1,79 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.ShareState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Follows the stored states of one share group from look to look, and tells which partitions have stalled. Pure: no clock, no I/O. Not thread-safe.
+ */
+final class GroupProgress {
+    /** What acknowledgements change in a stored state. The term is left out: a change of the leader is no progress. */
+    private record Position(long epoch, long endOffset, int rangesHash) {
+        static Position of(ShareState state) {
+            return new Position(state.epoch(), state.endOffset(), state.ranges().hashCode());
+        }
+    }
+
+    /**
+     * A partition at the last look.
+     *
+     * @param position empty while no member has ever fetched
+     * @param since when the position was first seen, by the steady clock
+     */
+    private record Seen(Optional<Position> position, long since, boolean needsMember) {}
+
+    private Map<TopicPartition, Seen> seen = Map.of();
+
+    /** Whether a state is as at the last look. Only such a state needs to be measured. */
+    boolean isUnchanged(TopicPartition partition, ShareState state) {
+        Seen before = seen.get(partition);
+        return before != null && before.position.equals(Optional.of(Position.of(state)));
+    }
+
+    /**
+     * Notes a look, and returns the stalled partitions. A partition must need a member at two looks in a row, because one look may fall between a
+     * record's commit and its fetch.
+     *
+     * @param states the partitions to follow; other partitions are forgotten
+     * @param figures of the unchanged states
+     */
+    List<TopicPartition> look(
+            Map<TopicPartition, Optional<ShareState>> states, List<QueueFigures> figures, SharePartition.Moment now) {
+        Map<TopicPartition, QueueFigures> measured = new HashMap<>();
+        figures.forEach(each -> measured.put(new TopicPartition(each.topic(), each.partition()), each));
+        long patience = now.config().recordLockDuration().toNanos() / 2;
+        Map<TopicPartition, Seen> next = new HashMap<>();
+        List<TopicPartition> stalled = new ArrayList<>();
+        states.forEach((partition, state) -> {
+            Optional<Position> position = state.map(Position::of);
+            Seen before = Optional.ofNullable(seen.get(partition))
+                    .filter(known -> known.position.equals(position))
+                    .orElseGet(() -> new Seen(position, now.nanos(), false));
+            QueueFigures own = measured.get(partition);
+            // Only a fetch sets the start offset, so a partition without a state needs a member even without records.
+            boolean needsMember =
+                    state.isEmpty() || (own != null && own.inFlight() == 0 && due(state.get(), own, now.millis()) > 0);
+            if (needsMember && before.needsMember && now.nanos() - before.since >= patience) {
+                stalled.add(partition);
+            }
+            next.put(partition, new Seen(position, before.since, needsMember));
+        });
+        seen = next;
+        return stalled;
+    }
+
+    /** The number of unfinished records that are neither dead nor paused. */
+    private static long due(ShareState state, QueueFigures figures, long millis) {
+        long paused = state.ranges().stream()
+                .filter(range -> range.dueTime() > millis)
+                .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
+                .sum();
+        return figures.lag() - figures.deadPending() - paused;
+    }
+}

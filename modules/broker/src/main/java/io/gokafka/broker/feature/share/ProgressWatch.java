@@ -1,0 +1,119 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ListShareStates;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.feature.contract.ShareGroups;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Finds stalled partitions of the share groups that this broker coordinates, by their stored states. {@link StallReporter} misses some stalls: a
+ * partition's leader knows of a group only after a fetch in the leader's term, and forgets an idle group.
+ *
+ * <p>Threading: one worker calls {@link #look}, which blocks. Each group is looked at on a virtual thread, by one thread at a time.
+ */
+final class ProgressWatch {
+    static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** With the default lock, a group is looked at every 2 s. */
+    private static final int LOOKS_A_LOCK = 16;
+
+    private static final int MOST_LOOKS = 32;
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final Logger LOG = System.getLogger(ProgressWatch.class.getName());
+
+    private record Watched(GroupProgress progress, Thread lastLook, long nextLook) {}
+
+    private final ShareServices services;
+    private final ShareGroups groups;
+    private final QueueMeter meter;
+    private final Semaphore looks = new Semaphore(MOST_LOOKS);
+    private final Map<String, Watched> watched = new HashMap<>();
+
+    ProgressWatch(ShareServices services, ShareGroups groups, QueueMeter meter) {
+        this.services = services;
+        this.groups = groups;
+        this.meter = meter;
+    }
+
+    void look() throws InterruptedException {
+        // The first fetch of any member creates the internal topic.
+        if (!services.kernel().router().isOpen()
+                || services.image().topic(ShareCoordinator.TOPIC).isEmpty()) {
+            return;
+        }
+        try {
+            Map<String, List<String>> topics = services.calls().await(groups.sharedTopics(), TIMEOUT);
+            watched.keySet().retainAll(topics.keySet());
+            for (Map.Entry<String, List<String>> group : topics.entrySet()) {
+                startIfDue(group.getKey(), group.getValue());
+            }
+        } catch (RequestException e) {
+            LOG.log(Level.DEBUG, "the share groups will be listed later: {0}", e.getMessage());
+        }
+    }
+
+    private void startIfDue(String group, List<String> topics) throws InterruptedException {
+        Watched known = watched.get(group);
+        if (known != null && (known.lastLook.isAlive() || !services.clock().isPast(known.nextLook))) {
+            return;
+        }
+        GroupProgress progress = known == null ? new GroupProgress() : known.progress;
+        ShareGroupConfig config = services.settings().configOf(services.image(), group);
+        long nextLook = services.clock().deadline(config.recordLockDuration().dividedBy(LOOKS_A_LOCK));
+        looks.acquire();
+        Thread look = Thread.ofVirtual().name("share-progress-look").start(() -> {
+            try {
+                lookAt(group, topics, progress, config);
+            } catch (RequestException | InterruptedException e) {
+                LOG.log(Level.DEBUG, "the progress of a share group will be read later: {0}", e.getMessage());
+            } finally {
+                looks.release();
+            }
+        });
+        watched.put(group, new Watched(progress, look, nextLook));
+    }
+
+    private void lookAt(String group, List<String> topics, GroupProgress progress, ShareGroupConfig config)
+            throws InterruptedException {
+        Map<TopicPartition, Optional<ShareState>> states = states(group, topics);
+        List<ShareState> unchanged = states.entrySet().stream()
+                .flatMap(each -> each.getValue().filter(state -> progress.isUnchanged(each.getKey(), state)).stream())
+                .toList();
+        List<TopicPartition> stalled = progress.look(states, meter.figures(unchanged), services.now(config));
+        if (!stalled.isEmpty()) {
+            services.calls().await(groups.reportStalled(group, stalled), TIMEOUT);
+        }
+    }
+
+    /** All partitions of the topics, each with the group's confirmed state. */
+    private Map<TopicPartition, Optional<ShareState>> states(String group, List<String> topics)
+            throws InterruptedException {
+        Map<ShareState.Key, ShareState> stored = new HashMap<>();
+        services.calls()
+                .askStateOnce(group, new ListShareStates(group), TIMEOUT)
+                .states()
+                .forEach(state -> stored.put(state.key(), state));
+        Map<TopicPartition, Optional<ShareState>> states = new LinkedHashMap<>();
+        for (String name : topics) {
+            services.image().topic(name).ifPresent(topic -> {
+                for (int i = 0; i < topic.partitionCount(); i++) {
+                    states.put(
+                            new TopicPartition(name, i),
+                            Optional.ofNullable(stored.get(ShareServices.key(group, topic, i))));
+                }
+            });
+        }
+        return states;
+    }
+}

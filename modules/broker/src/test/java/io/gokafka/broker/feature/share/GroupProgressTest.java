@@ -1,0 +1,71 @@
+package io.gokafka.broker.feature.share;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.MeasureQueues.Measure;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Range;
+import io.gokafka.api.request.ShareState.Stage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The lock lasts 30 s. */
+final class GroupProgressTest {
+    private static final TopicPartition PARTITION = new TopicPartition("jobs", 0);
+
+    private final GroupProgress progress = new GroupProgress();
+
+    @Test
+    void waitingRecordsStallAfterHalfALockWhoeverLeads() {
+        assertFalse(isStalled(0, state(1, 0), 9, 4));
+        assertFalse(isStalled(12, state(2, 0), 9, 0));
+        assertFalse(isStalled(14, state(2, 0), 9, 0));
+        assertTrue(isStalled(15, state(2, 0), 9, 0));
+    }
+
+    @Test
+    void anAcknowledgementStartsTheTimeAgain() {
+        assertFalse(isStalled(0, state(1, 0), 9, 0));
+        assertFalse(isStalled(15, state(1, 1), 9, 0));
+        assertFalse(isStalled(29, state(1, 1), 9, 0));
+        assertTrue(isStalled(30, state(1, 1), 9, 0));
+    }
+
+    @Test
+    void aNewRecordOfAnIdlePartitionMayWaitForOneLook() {
+        assertFalse(isStalled(0, state(1, 0), 0, 0));
+        assertFalse(isStalled(600, state(1, 0), 1, 0));
+        assertTrue(isStalled(602, state(1, 0), 1, 0));
+    }
+
+    @Test
+    void recordsInFlightAreLeftToThePartitionsLeader() {
+        assertFalse(isStalled(0, state(1, 0), 9, 1));
+        assertFalse(isStalled(60, state(1, 0), 9, 1));
+    }
+
+    @Test
+    void pausedAndDeadRecordsNeedNoMember() {
+        ShareState state = state(
+                1, 2, new Range(0, 0, Stage.AVAILABLE, 1, Long.MAX_VALUE), new Range(1, 1, Stage.REJECTED, 1, 0));
+        assertFalse(isStalled(0, state, 2, 0));
+        assertFalse(isStalled(60, state, 2, 0));
+    }
+
+    private static ShareState state(long term, long end, Range... ranges) {
+        return new ShareState(Moments.KEY, 1, term, end, List.of(ranges), 0, 0);
+    }
+
+    private boolean isStalled(int second, ShareState state, long logEnd, long inFlight) {
+        QueueFigures figures = QueueMeter.figures(state, PARTITION.topic(), new Measure(0, logEnd, inFlight, 0));
+        SharePartition.Moment now = Moments.at(second * 1000L, Moments.config(5, 100, Duration.ZERO, true), 100);
+        return progress.look(Map.of(PARTITION, Optional.of(state)), List.of(figures), now)
+                .contains(PARTITION);
+    }
+}
