@@ -21,18 +21,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * Asks other brokers.
  *
- * <p>Threading: safe for use by several threads; {@link #ask} blocks.
+ * <p>Threading: safe for use by several threads; asking blocks.
  */
 public final class Peers {
     /** The client id of requests between brokers: old versions know them by it. */
     public static final String CLIENT_ID = "__broker";
 
     private static final Duration ONE_TRY = Duration.ofSeconds(5);
+    private static final Duration LEADER_CHECK = Duration.ofMillis(50);
 
     private final String transport;
     private final ClientTransport connections;
@@ -63,6 +65,30 @@ public final class Peers {
      */
     public <R extends Response> R ask(BrokerId broker, Request<R> request, Duration timeout)
             throws InterruptedException {
+        return send(broker, request).await(timeout);
+    }
+
+    /**
+     * Asks a leader, and stops waiting as soon as that broker does not lead any more. A broker that is frozen or cut off closes no connection.
+     *
+     * @throws RequestException as {@link #ask}; {@code TIMEOUT} also when the wait was stopped, as the outcome is unknown then too
+     */
+    public <R extends Response> R askWhile(BooleanSupplier leads, BrokerId broker, Request<R> request, Duration timeout)
+            throws InterruptedException {
+        Sent<R> sent = send(broker, request);
+        for (Duration left = timeout; left.isPositive(); left = left.minus(LEADER_CHECK)) {
+            Optional<R> answer = sent.poll(left.compareTo(LEADER_CHECK) < 0 ? left : LEADER_CHECK);
+            if (answer.isPresent()) {
+                return answer.get();
+            }
+            if (!leads.getAsBoolean()) {
+                throw sent.giveUp("before the leader changed");
+            }
+        }
+        throw sent.giveUp("within " + timeout.toMillis() + " ms");
+    }
+
+    private <R extends Response> Sent<R> send(BrokerId broker, Request<R> request) {
         Optional<HostPort> address = image.get()
                 .broker(broker)
                 .flatMap(b -> Optional.ofNullable(b.endpoints().get(transport)));
@@ -72,7 +98,8 @@ public final class Peers {
         }
         BrokerProof proof =
                 image.get().secret().map(secret -> secret.proofFor(broker)).orElse(BrokerProof.NONE);
-        return ask(address.get(), request, new RequestContext(CLIENT_ID, "broker", proof), timeout);
+        RequestContext context = new RequestContext(CLIENT_ID, "broker", proof);
+        return new Sent<>(address.get(), connections.broker(address.get()).submit(request, context));
     }
 
     /** A member's view of all topics. */
@@ -116,24 +143,32 @@ public final class Peers {
                 .isPresent();
     }
 
-    private <R extends Response> R ask(HostPort address, Request<R> request, RequestContext context, Duration timeout)
-            throws InterruptedException {
-        CompletableFuture<R> answer = connections.broker(address).submit(request, context);
-        try {
-            return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RequestException refused) {
-                // Trouble with logins between brokers is not the client's, and passes.
-                throw refused.code() == ErrorCode.UNAUTHENTICATED || refused.code() == ErrorCode.SESSION_ENDED
-                        ? new RequestException(
-                                ErrorCode.UNAVAILABLE, refused.failure().message())
-                        : refused;
+    /** A request that is under way. */
+    private record Sent<R>(HostPort address, CompletableFuture<R> answer) {
+        R await(Duration timeout) throws InterruptedException {
+            return poll(timeout).orElseThrow(() -> giveUp("within " + timeout.toMillis() + " ms"));
+        }
+
+        Optional<R> poll(Duration timeout) throws InterruptedException {
+            try {
+                return Optional.of(answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof RequestException refused) {
+                    // Trouble with logins between brokers is not the client's, and passes.
+                    throw refused.code() == ErrorCode.UNAUTHENTICATED || refused.code() == ErrorCode.SESSION_ENDED
+                            ? new RequestException(
+                                    ErrorCode.UNAVAILABLE, refused.failure().message())
+                            : refused;
+                }
+                throw new RequestException(ErrorCode.INTERNAL, "asking " + address + " failed: " + e.getCause());
+            } catch (TimeoutException e) {
+                return Optional.empty();
             }
-            throw new RequestException(ErrorCode.INTERNAL, "asking " + address + " failed: " + e.getCause());
-        } catch (TimeoutException e) {
+        }
+
+        RequestException giveUp(String when) {
             answer.cancel(true);
-            throw new RequestException(
-                    ErrorCode.TIMEOUT, address + " did not answer within " + timeout.toMillis() + " ms");
+            return new RequestException(ErrorCode.TIMEOUT, address + " did not answer " + when);
         }
     }
 }

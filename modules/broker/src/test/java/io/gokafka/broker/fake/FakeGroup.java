@@ -45,6 +45,7 @@ public final class FakeGroup implements ReplicaGroup {
     private boolean commitsAtOnce = true;
     private boolean takesSnapshots = true;
     private boolean isStale;
+    private boolean holdsBarriers;
     private long term;
     private long ledSince;
     private @Nullable Deque<Runnable> queued;
@@ -119,6 +120,11 @@ public final class FakeGroup implements ReplicaGroup {
     /** Another replica leads, and this one, which has been stopped or cut off, does not know it yet. */
     public synchronized void becomeStale() {
         isStale = true;
+    }
+
+    /** No follower answers a read barrier from now on. */
+    public synchronized void holdBarriers() {
+        holdsBarriers = true;
     }
 
     /** Another leader had other entries there. */
@@ -297,6 +303,9 @@ public final class FakeGroup implements ReplicaGroup {
 
     @Override
     public synchronized CompletableFuture<Long> readBarrier() {
+        if (holdsBarriers) {
+            return new CompletableFuture<>();
+        }
         return isStale || !(role instanceof Role.Leader)
                 ? CompletableFuture.failedFuture(new ConsensusException.NotLeader(Optional.empty()))
                 : CompletableFuture.completedFuture(commitIndex);

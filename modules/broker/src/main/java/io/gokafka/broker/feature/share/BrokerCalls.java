@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * Sends requests to this broker or to another one, without a check of rights.
@@ -53,10 +54,15 @@ final class BrokerCalls {
                 : kernel.peers().ask(broker, request, timeout);
     }
 
-    /** Asks the coordinator of a group's state once. */
+    /** Asks the coordinator of a group's state once. Fails with {@code TIMEOUT} as soon as a silent coordinator is replaced. */
     <R extends Response> R askStateOnce(String group, Request<R> request, Duration timeout)
             throws InterruptedException {
-        return ask(stateLeader(group), request, timeout);
+        BrokerId leader = stateLeader(group);
+        BooleanSupplier leads =
+                () -> coordinators.leaderOf(group).map(leader::equals).orElse(true);
+        return leader.equals(kernel.self())
+                ? ask(leader, request, timeout)
+                : kernel.peers().askWhile(leads, leader, request, timeout);
     }
 
     private BrokerId stateLeader(String group) {
@@ -84,7 +90,7 @@ final class BrokerCalls {
         var _ = repeat(
                 "the coordinator of the share group's state",
                 Set.of(),
-                _ -> askStateOnce(request.group(), request, PATIENCE));
+                _ -> ask(stateLeader(request.group()), request, PATIENCE));
     }
 
     /** Whether a share group exists, by the confirmed state of the group's coordinator. */

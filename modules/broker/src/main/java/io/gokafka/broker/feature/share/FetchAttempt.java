@@ -31,7 +31,12 @@ final class FetchAttempt {
     /** A fetch waits so long for a queue that it has attached to, whatever its own limit. After it, the group's start offset is set. */
     private static final Duration LOAD_WAIT = Duration.ofSeconds(3);
 
+    /** The longest wait of a fetch with acknowledgements: the member learns their outcome only from the answer. */
+    private static final Duration ACKNOWLEDGING_WAIT = Duration.ofMillis(100);
+
+    /** For all partitions together. */
     private static final Duration PROOF_WAIT = Duration.ofSeconds(1);
+
     private static final long FIRST_PAUSE_NANOS = 50_000;
     private static final long LONGEST_PAUSE_NANOS = 10_000_000;
 
@@ -92,8 +97,9 @@ final class FetchAttempt {
             for (CompletableFuture<Acknowledged> each : acknowledged.values()) {
                 var _ = each.get();
             }
+            long proofDeadline = System.nanoTime() + PROOF_WAIT.toNanos();
             for (Part part : parts) {
-                awaitProof(part);
+                awaitProof(part, proofDeadline);
             }
             if (Thread.interrupted()) {
                 throw new InterruptedException();
@@ -201,9 +207,16 @@ final class FetchAttempt {
         part.isWatched = false;
     }
 
+    private Duration longestWait() {
+        boolean acknowledges = request.partitions().stream()
+                .anyMatch(each -> !each.acknowledgements().isEmpty());
+        Duration longest = acknowledges ? ACKNOWLEDGING_WAIT : LONGEST_WAIT;
+        return request.maxWait().compareTo(longest) < 0 ? request.maxWait() : longest;
+    }
+
     /** Waits for a reason to scan again; false when the time is up. */
     private boolean sleep() throws InterruptedException {
-        long limit = (request.maxWait().compareTo(LONGEST_WAIT) < 0 ? request.maxWait() : LONGEST_WAIT).toNanos();
+        long limit = longestWait().toNanos();
         long untilWork = Long.MAX_VALUE;
         for (Part part : parts) {
             watch(part);
@@ -255,13 +268,13 @@ final class FetchAttempt {
         }
     }
 
-    private void awaitProof(Part part) throws InterruptedException {
+    private void awaitProof(Part part, long deadline) throws InterruptedException {
         if (part.barrier == null || part.queue == null) {
             return;
         }
         boolean isProven;
         try {
-            var _ = services.calls().await(part.barrier, PROOF_WAIT);
+            var _ = services.calls().await(part.barrier, Duration.ofNanos(deadline - System.nanoTime()));
             isProven = part.queue.isOpen();
         } catch (RequestException e) {
             isProven = false;

@@ -213,8 +213,9 @@ final class ShareQueues {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Ticks all queues, and forgets the closed ones. */
+    /** Ticks all writers and queues, and forgets the closed queues. */
     void tick() {
+        writers.values().forEach(StateWriter::tick);
         long ranges = 0;
         for (ShareQueue queue : all()) {
             queue.tick();

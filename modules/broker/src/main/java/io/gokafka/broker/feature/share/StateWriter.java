@@ -11,6 +11,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -28,15 +30,17 @@ final class StateWriter {
     private static final int MOST_RANGES = 5_000;
     private static final Duration FIRST_TIMEOUT = Duration.ofMillis(700);
     private static final Duration LATE = Duration.ofSeconds(5);
+    private static final Failure NO_ANSWER =
+            Failure.of(ErrorCode.TIMEOUT, "no answer within " + LATE.toSeconds() + " s");
 
-    /** A write and its queue. The methods are called on the sending threads, and must be short. */
+    /** A write and its queue. The methods are called on the sending threads and by {@link #tick}, and must be short. */
     interface Pending {
         Write write();
 
         /** The outcome is known. Called at most once. */
         void settled(Outcome outcome);
 
-        /** The outcome has been unknown for five seconds, or the write is given up. May be called again. */
+        /** The outcome has been unknown for five seconds, or the write is given up. May be called again, and just after {@link #settled}. */
         void late(Failure why);
 
         /** Whether the write is sent again after a failure. */
@@ -48,13 +52,27 @@ final class StateWriter {
         WriteShareStates.Result ask(WriteShareStates request, Duration timeout) throws InterruptedException;
     }
 
-    private record Waiting(Pending pending, long since) {}
+    private static final class Waiting {
+        private final Pending pending;
+        private final long since;
+        private volatile boolean isSettled;
+        private volatile Failure lastFailure = NO_ANSWER;
+
+        Waiting(Pending pending, long since) {
+            this.pending = pending;
+            this.since = since;
+        }
+    }
 
     private final Coordinator coordinator;
     private final Function<Throwable, RequestException> failures;
     private final LongSupplier nanos;
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<Waiting> queue = new ArrayDeque<>();
+
+    /** The writes that may still become late, queued or sent, the oldest first. */
+    private final Queue<Waiting> timed = new ConcurrentLinkedQueue<>();
+
     private int senders;
 
     StateWriter(Coordinator coordinator, Function<Throwable, RequestException> failures, LongSupplier nanos) {
@@ -67,7 +85,9 @@ final class StateWriter {
         boolean starts;
         lock.lock();
         try {
-            queue.add(new Waiting(pending, nanos.getAsLong()));
+            Waiting waiting = new Waiting(pending, nanos.getAsLong());
+            queue.add(waiting);
+            timed.add(waiting);
             // A write that finds others in the queue goes with them: a sender is on its way.
             starts = senders < MOST_SENDERS && (senders == 0 || queue.size() == 1);
             senders += starts ? 1 : 0;
@@ -76,6 +96,19 @@ final class StateWriter {
         }
         if (starts) {
             Thread.ofVirtual().name("share-state-writer").start(this::send);
+        }
+    }
+
+    /** Reports the late writes. The senders cannot do that: all senders may be waiting for a silent coordinator. For one thread. */
+    void tick() {
+        long now = nanos.getAsLong();
+        for (Waiting first = timed.peek();
+                first != null && (first.isSettled || now - first.since >= LATE.toNanos());
+                first = timed.peek()) {
+            timed.remove();
+            if (!first.isSettled) {
+                first.pending.late(first.lastFailure);
+            }
         }
     }
 
@@ -94,6 +127,7 @@ final class StateWriter {
                 continue;
             }
             for (int i = 0; i < batch.size(); i++) {
+                batch.get(i).isSettled = true;
                 batch.get(i).pending.settled(outcomes.get(i));
             }
         }
@@ -131,9 +165,7 @@ final class StateWriter {
     private void putBack(List<Waiting> batch, Failure why) {
         List<Waiting> again = new ArrayList<>();
         for (Waiting each : batch) {
-            if (nanos.getAsLong() - each.since > LATE.toNanos()) {
-                each.pending.late(why);
-            }
+            each.lastFailure = why;
             if (each.pending.isWanted()) {
                 again.add(each);
             } else {

@@ -4,15 +4,18 @@ import static io.gokafka.api.request.AcknowledgeType.ACCEPT;
 import static io.gokafka.api.request.AcknowledgeType.REJECT;
 import static io.gokafka.api.request.AcknowledgeType.RELEASE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.record.Hole;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.CloseShareSession;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.PartitionAcknowledgements;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SharedPartition;
@@ -88,6 +91,19 @@ final class QueueDeliveryTest extends QueueFixture {
         CompletableFuture<ShareFetch.Result> waiting = ann.fetch(1, LONG);
         assertEquals(Optional.empty(), ann.acknowledge(0, ACCEPT));
         assertEquals(List.of(), texts(Await.result(waiting)));
+    }
+
+    @Test
+    void aFetchWithoutRecordsDoesNotHoldBackTheOutcomeOfItsAcknowledgements() {
+        produce("a");
+        ann.receive(1);
+        List<PartitionAcknowledgements> accept =
+                List.of(new PartitionAcknowledgements(PARTITION, List.of(new Acknowledgement(0, 0, ACCEPT))));
+        ShareFetch fetch =
+                new ShareFetch(GROUP, "ann", 1, accept, List.of(), LONG, 1, 1, ShareFetch.AcquireMode.RECORD_LIMIT);
+        ShareFetch.Result result = assertTimeout(LONG.dividedBy(2), () -> ask(fetch));
+        assertEquals(Optional.empty(), result.partitions().getFirst().acknowledgeFailure());
+        assertEquals(1, figures().startOffset());
     }
 
     @Test

@@ -4,17 +4,27 @@ import static io.gokafka.api.request.AcknowledgeType.ACCEPT;
 import static io.gokafka.api.request.AcknowledgeType.RELEASE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
+import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.ListShareStates;
+import io.gokafka.api.request.OpenShareState;
+import io.gokafka.api.request.PartitionAcknowledgements;
 import io.gokafka.api.request.ShareAcknowledge;
 import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.SharedPartition;
 import io.gokafka.broker.fake.FakeGroup;
+import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Commits of the stored state, and changes of leaders. */
@@ -33,6 +43,35 @@ final class QueueFailoverTest extends QueueFixture {
         state.commit();
         assertEquals(
                 Optional.empty(), Await.result(answer).partitions().getFirst().failure());
+    }
+
+    @Test
+    void anAcknowledgementWithoutACommitIsIndeterminateAfterFiveSecondsAndIsStoredLater() {
+        produce("a");
+        ann.receive(1);
+        FakeGroup state = world.group(ShareCoordinator.TOPIC, 0);
+        state.holdCommits();
+        CompletableFuture<ShareAcknowledge.Result> answer = ann.send(0, RELEASE);
+        world.passForGroups(Duration.ofSeconds(5));
+        assertEquals(
+                Optional.of(ErrorCode.INDETERMINATE),
+                Await.result(answer).partitions().getFirst().failure().map(Failure::code));
+        state.commitsAtOnce();
+        state.commit();
+        assertEquals(List.of("a#2"), texts(Await.result(ann.fetch(1, LONG))));
+    }
+
+    /** This broker still believes that it leads. The new leader has read the state, and may have delivered the record. */
+    @Test
+    void anAcknowledgementIsNeitherConfirmedNorStoredOnceANewLeaderHasOpenedTheState() {
+        produce("a");
+        ann.receive(1);
+        ShareState old = ask(new ListShareStates(GROUP)).states().getFirst();
+        ShareState opened = ask(new OpenShareState(old.key(), old.term() + 1, OptionalLong.empty()))
+                .state()
+                .orElseThrow();
+        assertEquals(Optional.of(ErrorCode.INDETERMINATE), ann.acknowledge(0, ACCEPT));
+        assertEquals(List.of(opened), ask(new ListShareStates(GROUP)).states());
     }
 
     @Test
@@ -75,6 +114,26 @@ final class QueueFailoverTest extends QueueFixture {
                 Await.result(ann.fetch(1, Duration.ZERO)).partitions().getFirst();
         assertEquals(List.of(), result.acquired());
         assertEquals(Optional.of(ErrorCode.NO_LEADER), result.failure().map(Failure::code));
+    }
+
+    @Test
+    void aLeaderThatIsCutOffWaitsOnceForAllPartitionsOfAFetch() {
+        int count = 12;
+        ask(new CreatePartitions(TOPIC, count, List.of(), false));
+        List<PartitionAcknowledgements> all = IntStream.range(0, count)
+                .mapToObj(i -> new PartitionAcknowledgements(new SharedPartition(TOPIC, i), List.of()))
+                .toList();
+        ShareFetch.AcquireMode mode = ShareFetch.AcquireMode.RECORD_LIMIT;
+        ask(new ShareFetch(GROUP, "ann", 0, all, List.of(), Duration.ZERO, 1 << 20, count, mode));
+        for (int i = 0; i < count; i++) {
+            world.produce(TOPIC, i, TestBatches.plain("a"));
+            world.group(TOPIC, i).holdBarriers();
+        }
+        ShareFetch fetch = new ShareFetch(GROUP, "ann", 1, all, List.of(), LONG, 1 << 20, count, mode);
+        for (ShareFetch.PartitionResult result :
+                assertTimeout(Duration.ofSeconds(count - 2), () -> ask(fetch)).partitions()) {
+            assertEquals(Optional.of(ErrorCode.NO_LEADER), result.failure().map(Failure::code));
+        }
     }
 
     private long stateEnd() {
