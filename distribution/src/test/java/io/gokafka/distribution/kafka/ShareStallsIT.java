@@ -23,10 +23,18 @@ final class ShareStallsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theOtherWorkerGetsTheRecordsOfAStalledWorker(boolean leaderDies, @TempDir Path folder) throws IOException {
-        try (TestCluster cluster = TestCluster.ofThree(
-                        folder, "group-share-heartbeat-interval=500ms", "group-share-min-record-lock-duration=1s");
-                Queue queue = new Queue(
+    void theOtherWorkerGetsTheRecordsOfAStalledWorker(boolean inNewTerm, @TempDir Path folder) throws IOException {
+        try (TestCluster cluster = new TestCluster(
+                folder, "group-share-heartbeat-interval=500ms", "group-share-min-record-lock-duration=1s")) {
+            BrokerNode broker = cluster.add();
+            broker.start();
+            cluster.awaitReady(broker);
+            stall(cluster, broker, inNewTerm);
+        }
+    }
+
+    private static void stall(TestCluster cluster, BrokerNode broker, boolean inNewTerm) throws IOException {
+        try (Queue queue = new Queue(
                         new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster)),
                         "jobs",
                         2,
@@ -44,11 +52,12 @@ final class ShareStallsIT {
             queue.kafka.fill(queue.name, assigned(queue, "other").getFirst(), 1);
             assertEquals(List.of("0#1"), Queue.accept(other, 1));
             int partition = assigned(queue, "stalling").getFirst();
-            BrokerNode leader = cluster.leader(queue.name, partition);
             queue.kafka.fill(queue.name, partition, 1);
             assertEquals(1, Queue.receive(stalling).size());
-            if (leaderDies) {
-                leader.kill();
+            if (inNewTerm) {
+                broker.kill();
+                broker.start();
+                cluster.awaitReady(broker);
             }
 
             // The margin is for a busy machine. The stalled worker would leave the group only after five minutes.
