@@ -58,7 +58,7 @@ final class GroupProgress {
             QueueFigures own = measured.get(partition);
             // Only a fetch sets the start offset, so a partition without a state needs a member even without records.
             boolean needsMember =
-                    state.isEmpty() || (own != null && own.inFlight() == 0 && due(state.get(), own, now.millis()) > 0);
+                    state.isEmpty() || (own != null && own.inFlight() == 0 && hasWork(state.get(), own, now.millis()));
             if (needsMember && before.needsMember && now.nanos() - before.since >= patience) {
                 stalled.add(partition);
             }
@@ -68,12 +68,19 @@ final class GroupProgress {
         return stalled;
     }
 
-    /** The number of unfinished records that are neither dead nor paused. */
-    private static long due(ShareState state, QueueFigures figures, long millis) {
+    /** Whether a fetch would get records. */
+    private static boolean hasWork(ShareState state, QueueFigures figures, long millis) {
+        // At the limit of ranges no member gets new records, so further members would not help.
+        if (state.ranges().size() >= ShareServices.MOST_RANGES
+                && state.ranges().stream()
+                        .noneMatch(range -> range.stage() == ShareState.Stage.AVAILABLE && range.dueTime() <= millis)) {
+            return false;
+        }
+        // The lag lacks the paused records that retention has deleted.
         long paused = state.ranges().stream()
-                .filter(range -> range.dueTime() > millis)
-                .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
+                .filter(range -> range.dueTime() > millis && range.lastOffset() >= figures.startOffset())
+                .mapToLong(range -> range.lastOffset() - Math.max(range.firstOffset(), figures.startOffset()) + 1)
                 .sum();
-        return figures.lag() - figures.deadPending() - paused;
+        return figures.lag() - figures.deadPending() - paused > 0;
     }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The lock lasts 30 s. */
@@ -20,6 +21,7 @@ final class GroupProgressTest {
     private static final TopicPartition PARTITION = new TopicPartition("jobs", 0);
 
     private final GroupProgress progress = new GroupProgress();
+    private long logStart;
 
     @Test
     void waitingRecordsStallAfterHalfALockWhoeverLeads() {
@@ -58,12 +60,35 @@ final class GroupProgressTest {
         assertFalse(isStalled(60, state, 2, 0));
     }
 
+    @Test
+    void atTheLimitOfRangesOnlyReleasedRecordsNeedAMember() {
+        long end = 2L * ShareServices.MOST_RANGES;
+        Range[] ranges = LongStream.range(0, ShareServices.MOST_RANGES)
+                .mapToObj(i -> new Range(2 * i, 2 * i, Stage.REJECTED, 1, 0))
+                .toArray(Range[]::new);
+        assertFalse(isStalled(0, state(1, end, ranges), end + 9, 0));
+        assertFalse(isStalled(60, state(1, end, ranges), end + 9, 0));
+
+        ranges[0] = new Range(0, 0, Stage.AVAILABLE, 1, 0);
+        assertFalse(isStalled(62, state(1, end, ranges), end + 9, 0));
+        assertTrue(isStalled(77, state(1, end, ranges), end + 9, 0));
+    }
+
+    @Test
+    void pausedRecordsThatRetentionHasDeletedHideNoWaitingRecord() {
+        ShareState state = state(1, 5, new Range(0, 4, Stage.AVAILABLE, 1, Long.MAX_VALUE));
+        logStart = 3;
+        assertFalse(isStalled(0, state, 5, 0));
+        assertFalse(isStalled(60, state, 6, 0));
+        assertTrue(isStalled(62, state, 6, 0));
+    }
+
     private static ShareState state(long term, long end, Range... ranges) {
         return new ShareState(Moments.KEY, 1, term, end, List.of(ranges), 0, 0);
     }
 
     private boolean isStalled(int second, ShareState state, long logEnd, long inFlight) {
-        QueueFigures figures = QueueMeter.figures(state, PARTITION.topic(), new Measure(0, logEnd, inFlight, 0));
+        QueueFigures figures = QueueMeter.figures(state, PARTITION.topic(), new Measure(logStart, logEnd, inFlight, 0));
         SharePartition.Moment now = Moments.at(second * 1000L, Moments.config(5, 100, Duration.ZERO, true), 100);
         return progress.look(Map.of(PARTITION, Optional.of(state)), List.of(figures), now)
                 .contains(PARTITION);
