@@ -18,7 +18,8 @@ import java.util.Optional;
  *     Integer#MAX_VALUE} from 1 again; {@link #CLOSE} closes the session, fetches nothing, and releases the records that the member still holds
  * @param partitions are added to the session, if it lacks them
  * @param forgotten are removed from the session
- * @param maxWait how long to wait for records, 0 or more
+ * @param maxWait how long to wait for records, 0 or more. A fetch with acknowledgements waits at most 100 ms for records, because the answer has
+ *     the outcome of the acknowledgements. Any fetch may wait up to 3 s for the stored state of a partition that is new to the session or the leader
  * @param maxBytes no more bytes than this, except that one batch is returned whatever its size
  * @param maxRecords how many records to acquire; 0 only acknowledges, and does not wait
  * @param mode whether {@code maxRecords} is exact
