@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A log that hands every call to another: for logs that do something more at some of the calls.
+ * A log that hands every call to another: for logs that do something more at some of the calls. {@link #beginSharedSync} is not handed
+ * on, so a subclass that overrides {@link #sync} sees every sync. A subclass can hand that call on itself.
  *
  * <p><b>Lifecycle, durability, threading.</b> Those of the other log.
  */

@@ -61,6 +61,18 @@ public interface PartitionLog {
     long sync();
 
     /**
+     * Begins a sync that this log shares with other logs of the storage, without waiting for the disk. One thread can so begin the syncs of
+     * many logs, and then await them one after the other in the time of one sync. Each begun sync must be awaited. Threading is as for
+     * {@link #sync}.
+     *
+     * @return empty when the log needs a sync of its own: call {@link #sync} then
+     * @throws StorageException when the log is failed
+     */
+    default Optional<BegunSync> beginSharedSync() {
+        return Optional.empty();
+    }
+
+    /**
      * Reads whole batches by offset: from the one that contains {@code offset} up to {@code limitOffset}, or up to the next
      * entry without offsets. Such an entry is never among them: a read that ends before one is gone on with at the offset
      * after its last batch, and that one begins behind the entry.

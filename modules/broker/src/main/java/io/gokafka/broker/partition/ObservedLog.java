@@ -1,10 +1,12 @@
 package io.gokafka.broker.partition;
 
+import io.gokafka.api.storage.BegunSync;
 import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.PartitionLog;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A log that tells an observer what is appended and removed. So what is derived from the log (the producers' sequences) follows
@@ -22,11 +24,18 @@ final class ObservedLog extends ForwardingPartitionLog {
         void onRewrite();
     }
 
+    private final PartitionLog log;
     private final Observer observer;
 
     ObservedLog(PartitionLog log, Observer observer) {
         super(log);
+        this.log = log;
         this.observer = observer;
+    }
+
+    @Override
+    public Optional<BegunSync> beginSharedSync() {
+        return log.beginSharedSync();
     }
 
     @Override

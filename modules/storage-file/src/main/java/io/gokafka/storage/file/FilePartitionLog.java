@@ -1,5 +1,6 @@
 package io.gokafka.storage.file;
 
+import io.gokafka.api.storage.BegunSync;
 import io.gokafka.api.storage.EntryFilter;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.LogBounds;
@@ -57,6 +58,11 @@ final class FilePartitionLog implements PartitionLog {
     @Override
     public long sync() {
         return changes.sync();
+    }
+
+    @Override
+    public Optional<BegunSync> beginSharedSync() {
+        return changes.beginSharedSync();
     }
 
     @Override

@@ -5,17 +5,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the small syncs of many logs one. What little a log has appended since its last sync is written here a second time, together
- * with that of all others who want theirs at the moment, and one sync is for all. The segments themselves are synced later, once for
- * many appends: before the place in the {@link JournalFiles} is needed again.
+ * Makes small syncs cheap. The bytes that a log has appended since its last sync are written here a second time, in one frame with the bytes
+ * of other logs. One write and one sync serve the whole frame. The segments themselves are synced later, once for many appends: before the
+ * place in the {@link JournalFiles} is needed again.
  *
  * <p>Votes share these syncs too: see {@link JournaledVoteStore}.
  *
@@ -25,25 +29,32 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by several threads.
  */
 final class Journal {
-    /** More than that is not written twice: it would cost more than a sync does. */
+    /** Writing more bytes twice would cost more than the sync that sharing saves. */
     private static final long LARGEST_PIECE = 128 << 10;
 
-    /** Those who are served by one write and one sync. The first of them does it, once the group before is done. */
-    private static final class Group {
-        private final CompletableFuture<Boolean> before;
-        private final JournalFrame frame;
+    /** The same for a lone sync. The journal saves that sync only the write of the segment's new length. */
+    private static final long LARGEST_LONE_PIECE = 32 << 10;
+
+    /** So many frames may wait to be written. Further logs sync their own segments. */
+    private static final int MOST_FRAMES = 8;
+
+    /** A piece in a frame. */
+    interface Entry {
+        /** Writes the frame, or waits for the thread that does. Returns whether the piece is durable. May be called again. */
+        boolean await();
+    }
+
+    /** The pieces that one write and one sync serve. The first thread that waits does both, once the group before is done. */
+    private final class Group {
+        private final JournalFrame frame = new JournalFrame(buffers.take().limit(frameSize));
         private final Map<LogId, LogChanges> logs = new HashMap<>();
-        /** Who has not brought what it has: the members, and whoever writes, until nobody can join any more. */
+        /** Pieces that are still being filled, and one more while the group can be joined. */
         private final AtomicInteger missing = new AtomicInteger(1);
 
         private final CompletableFuture<Boolean> allReady = new CompletableFuture<>();
-        /** Whether what they have is durable. */
+        private final AtomicBoolean hasWriter = new AtomicBoolean();
+        /** Whether the pieces are durable. */
         private final CompletableFuture<Boolean> done = new CompletableFuture<>();
-
-        Group(CompletableFuture<Boolean> before, JournalFrame frame) {
-            this.before = before;
-            this.frame = frame;
-        }
 
         void join(LogId id, LogChanges log) {
             logs.put(id, log);
@@ -55,20 +66,29 @@ final class Journal {
                 allReady.complete(true);
             }
         }
+
+        boolean await() {
+            if (hasWriter.compareAndSet(false, true)) {
+                write(this);
+            }
+            return done.join();
+        }
     }
 
     private final JournalUse use;
     private final JournalFiles files;
     private final int frameSize;
     private final WriteBuffers buffers;
-    /** Syncs that run at the moment, here and in segments. */
+
+    /** Calls of {@link #sync} and {@link #store} that run at the moment. */
     private final AtomicInteger running = new AtomicInteger();
+
+    /** The groups that are not written yet, oldest first. */
+    private final Queue<Group> unwritten = new ConcurrentLinkedQueue<>();
 
     private final ReentrantLock joining = new ReentrantLock();
     /** The group that can be joined. */
     private @Nullable Group open;
-
-    private CompletableFuture<Boolean> last = CompletableFuture.completedFuture(true);
 
     /**
      * An empty one; its files are made when they are needed.
@@ -87,39 +107,55 @@ final class Journal {
     }
 
     /**
-     * Makes durable what a log's segment has between two positions, where batches begin and end.
+     * Adds to the next frame what a log's segment has between two positions, where batches begin and end. Does not wait for the disk.
      *
-     * @param log is asked to {@linkplain LogChanges#settle settle} it later
-     * @param inSegment does it in the segment: when so few sync at the moment that there is nothing to share, and when this cannot take it
-     * @return whether it is durable here, and not in the segment
+     * @param log is asked to {@linkplain LogChanges#settle settle} the piece later
+     * @return empty when the piece is too large, or the journal has no room
      */
-    boolean sync(LogId id, LogChanges log, Segment segment, long from, long to, LogChanges.Change<?> inSegment)
-            throws IOException {
-        return hereOr(
-                () -> to - from <= LARGEST_PIECE
-                        && syncHere(id, log, frame -> frame.reserve(id, segment, from, to), false),
-                inSegment);
+    Optional<Entry> add(LogId id, LogChanges log, Segment segment, long from, long to) throws IOException {
+        return to - from <= LARGEST_PIECE
+                ? add(id, log, frame -> frame.reserve(id, segment, from, to))
+                : Optional.empty();
     }
 
     /**
-     * Makes a vote durable. Votes come by thousands when a broker dies, so the first of a frame lets the others that are ready join it.
+     * Makes such a piece durable.
+     *
+     * @param inSegment syncs the segment: when writing twice does not pay, and when the journal cannot take the piece
+     * @return whether the piece is durable here, and not in the segment
+     */
+    boolean sync(LogId id, LogChanges log, Segment segment, long from, long to, LogChanges.Change<?> inSegment)
+            throws IOException {
+        return hereOr(to - from <= LARGEST_LONE_PIECE, () -> add(id, log, segment, from, to), inSegment);
+    }
+
+    /**
+     * Makes a vote durable. Votes come by thousands when a broker dies, so a vote lets the threads that are ready join its frame.
      *
      * @param inFile does it in the vote's file: when there is nothing to share, and when this cannot take it
      * @return whether it is durable here, and not in the file
      */
+    @SuppressWarnings("ThreadPriorityCheck") // a virtual thread that yields is queued behind the ready threads
     boolean store(LogId id, LogChanges log, JournaledVote vote, Runnable inFile) throws IOException {
-        return hereOr(() -> syncHere(id, log, frame -> frame.add(id, vote), true), () -> {
+        LogChanges.Change<Optional<Entry>> here = () -> {
+            Optional<Entry> entry = add(id, log, frame -> frame.add(id, vote));
+            Thread.yield();
+            return entry;
+        };
+        return hereOr(false, here, () -> {
             inFile.run();
             return true;
         });
     }
 
-    private boolean hereOr(LogChanges.Change<Boolean> here, LogChanges.Change<?> alone) throws IOException {
-        boolean shared = running.incrementAndGet() >= use.fewest();
+    private boolean hereOr(boolean paysAlone, LogChanges.Change<Optional<Entry>> here, LogChanges.Change<?> inOwnFile)
+            throws IOException {
+        boolean isShared = running.incrementAndGet() >= use.fewest() || !unwritten.isEmpty();
         try {
-            boolean taken = shared && here.run();
+            boolean taken =
+                    (isShared || paysAlone) && here.run().filter(Entry::await).isPresent();
             if (!taken) {
-                alone.run();
+                inOwnFile.run();
             }
             return taken;
         } finally {
@@ -127,69 +163,79 @@ final class Journal {
         }
     }
 
-    /** @param mayYield whether other threads that are ready to run go first, so that they can join */
-    @SuppressWarnings("ThreadPriorityCheck") // a virtual thread that yields is queued behind those that are ready
-    private boolean syncHere(
-            LogId id, LogChanges log, Function<JournalFrame, Optional<JournalFrame.Piece>> adding, boolean mayYield)
+    private Optional<Entry> add(LogId id, LogChanges log, Function<JournalFrame, Optional<JournalFrame.Piece>> adding)
             throws IOException {
-        if (frameSize == 0) {
-            return false;
+        if (frameSize == 0 || files.areFull()) {
+            return Optional.empty();
         }
         Group group;
-        boolean first;
         Optional<JournalFrame.Piece> place;
         joining.lock();
         try {
-            Group present = open;
-            first = present == null;
-            group = present == null
-                    ? new Group(last, new JournalFrame(buffers.take().limit(frameSize)))
-                    : present;
-            place = adding.apply(group.frame);
+            place = open == null ? Optional.empty() : adding.apply(open.frame);
+            place = place.or(() -> inNewGroup(adding));
             if (place.isEmpty()) {
-                return false;
+                return Optional.empty();
             }
+            group = Objects.requireNonNull(open);
             group.join(id, log);
-            open = group;
-            last = group.done;
         } finally {
             joining.unlock();
         }
-        boolean filled = false;
+        return fill(place.get(), group) ? Optional.of(group::await) : Optional.empty();
+    }
+
+    private static boolean fill(JournalFrame.Piece piece, Group group) throws IOException {
+        boolean isWhole = false;
         try {
-            filled = place.get().fill();
+            isWhole = piece.fill();
+            return isWhole;
         } finally {
             group.ready();
-            if (first) {
-                group.before.join(); // others join meanwhile
-                if (mayYield) {
-                    Thread.yield();
-                }
-                write(group);
+            if (!isWhole) {
+                var _ = group.await(); // the frame names the log, so the frame must be written before the log is closed
             }
         }
-        return group.done.join() && filled;
+    }
+
+    private Optional<JournalFrame.Piece> inNewGroup(Function<JournalFrame, Optional<JournalFrame.Piece>> adding) {
+        if (unwritten.size() >= MOST_FRAMES) {
+            return Optional.empty();
+        }
+        Group group = new Group();
+        Optional<JournalFrame.Piece> place = adding.apply(group.frame);
+        if (place.isPresent()) {
+            unwritten.add(group);
+            open = group;
+        } else {
+            buffers.giveBack(group.frame.buffer());
+        }
+        return place;
     }
 
     private void write(Group group) {
-        letNobodyJoin();
-        group.ready();
+        for (Group oldest = unwritten.element(); !oldest.equals(group); oldest = unwritten.element()) {
+            var _ = oldest.await(); // other logs join meanwhile
+        }
+        letNobodyJoin(group);
         group.allReady.join();
         boolean durable = false;
         try {
             durable = files.write(group.frame, group.logs);
         } finally {
+            unwritten.remove();
             group.done.complete(durable);
         }
         buffers.giveBack(group.frame.buffer());
     }
 
-    private void letNobodyJoin() {
+    private void letNobodyJoin(Group group) {
         joining.lock();
         try {
-            open = null;
+            open = group.equals(open) ? null : open;
         } finally {
             joining.unlock();
         }
+        group.ready();
     }
 }

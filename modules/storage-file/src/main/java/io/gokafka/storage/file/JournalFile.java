@@ -16,11 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One of the files of a {@link Journal}: written from its start to its end, then kept until each log has synced its own files, then
- * written from its start again. It grows with its first pass; from then on a sync has nothing to write but the bytes.
+ * written from its start again. The file grows ahead of its frames, so a sync writes only the frame, and not the file's length.
  *
  * <p>One thread at a time writes. What is owed is looked at by any.
  */
 final class JournalFile {
+
+    /** The file grows by so many zeros at a time. Space that is only reserved would still need a write of metadata for each frame. */
+    private static final int GROWTH = 256 << 10;
 
     private final Path directory;
     private final Path path;
@@ -28,7 +31,14 @@ final class JournalFile {
     /** Logs that may have something durable here which their own files have not. */
     private final Map<LogId, LogChanges> owed = new ConcurrentHashMap<>();
 
+    /** The logs that no helper has begun to settle. */
+    private Queue<Map.Entry<LogId, LogChanges>> unsettled = new ConcurrentLinkedQueue<>();
+
+    private int helpersStarted;
+    private int mostHelpers;
+
     private @Nullable FileChannel channel;
+    private long length;
     private long pass;
     private long end;
 
@@ -63,6 +73,7 @@ final class JournalFile {
             DiskFiles.writeAll(channel, empty.limit(JournalFrame.HEADER), 0);
             channel.force(false);
         }
+        length = channel.size();
         pass = newPass;
         end = 0;
     }
@@ -76,21 +87,44 @@ final class JournalFile {
         owed.putAll(logs); // before it is there: what is owed is never too little
         ByteBuffer pages = frame.seal(pass);
         DiskFiles.writeAll(open, pages, end);
+        growBeyond(open, end + pages.limit());
         open.force(false);
         end += pages.limit();
     }
 
+    private void growBeyond(FileChannel open, long position) throws IOException {
+        if (position > length) {
+            length = Math.min(capacity, position + GROWTH);
+            DiskFiles.writeAll(open, ByteBuffer.allocate((int) (length - position)), position);
+        }
+    }
+
+    /** How much of the file this pass has written, from 0 to 1. */
+    double usedPart() {
+        return (double) end / capacity;
+    }
+
     /**
-     * Has each log sync its own files, several at once when there are many; what cannot is owed as before.
+     * Has each log sync its own files; a log that cannot is owed as before. One helper begins, so that producers hardly notice the syncs.
      *
      * @param helpers run that
      */
     void settle(Executor helpers) {
         // A copy: once the last is settled, the file may be written again.
-        Queue<Map.Entry<LogId, LogChanges>> left =
-                new ConcurrentLinkedQueue<>(Map.copyOf(owed).entrySet());
-        int threads = ParallelSyncs.threadsFor(left.size());
-        for (int i = 0; i < threads; i++) {
+        unsettled = new ConcurrentLinkedQueue<>(Map.copyOf(owed).entrySet());
+        mostHelpers = ParallelSyncs.threadsFor(owed.size());
+        helpersStarted = 0;
+        hurry(helpers, 0);
+    }
+
+    /**
+     * Adds helpers as the time for settling runs out.
+     *
+     * @param urgency from 0 to 1: how full the other file is
+     */
+    void hurry(Executor helpers, double urgency) {
+        Queue<Map.Entry<LogId, LogChanges>> left = unsettled;
+        for (; !left.isEmpty() && helpersStarted < Math.max(1, urgency * mostHelpers); helpersStarted++) {
             helpers.execute(() -> settle(left));
         }
     }

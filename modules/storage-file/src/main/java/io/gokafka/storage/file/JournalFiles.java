@@ -29,7 +29,7 @@ final class JournalFiles {
     /** Begins anywhere, so that nobody can send records that look like a frame. */
     private long pass = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
 
-    private @Nullable JournalFile current;
+    private volatile @Nullable JournalFile current;
     private boolean failing;
 
     JournalFiles(Path directory, long size, Executor settling) {
@@ -58,6 +58,11 @@ final class JournalFiles {
         return largestFrame;
     }
 
+    /** Whether both files wait for their logs to sync their segments. */
+    boolean areFull() {
+        return current == null && files.stream().noneMatch(JournalFile::isFree);
+    }
+
     /** Writes a frame, with pieces of these logs, durably; or says that it did not. */
     boolean write(JournalFrame frame, Map<LogId, LogChanges> logs) {
         try {
@@ -66,6 +71,9 @@ final class JournalFiles {
                 return false;
             }
             file.write(frame, logs);
+            for (JournalFile other : files) {
+                other.hurry(settling, file.usedPart());
+            }
             failing = false;
             return true;
         } catch (IOException e) {
@@ -83,8 +91,9 @@ final class JournalFiles {
     }
 
     private @Nullable JournalFile fileFor(int size) throws IOException {
-        if (current != null && current.hasRoom(size)) {
-            return current;
+        JournalFile present = current;
+        if (present != null && present.hasRoom(size)) {
+            return present;
         }
         leaveCurrent();
         for (JournalFile file : files) {

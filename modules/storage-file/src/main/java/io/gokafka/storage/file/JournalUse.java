@@ -5,11 +5,11 @@ import java.util.concurrent.Executor;
 /**
  * When a {@link Journal} is used.
  *
- * @param fewest how many syncs have to run at once
+ * @param fewest how many syncs have to run at once, unless a sync is very small
  * @param settling runs what has logs sync their segments, when a file is full
  */
 record JournalUse(int fewest, Executor settling) {
-    /** When there is something to share: a lone sync is cheaper in the segment, which is written once. */
+    /** When there is something to share: a large lone sync is cheaper in the segment, which is written once. */
     static final JournalUse WHEN_SHARED =
             new JournalUse(2, task -> Thread.ofVirtual().name("storage-journal").start(task));
 

@@ -1,5 +1,6 @@
 package io.gokafka.storage.file;
 
+import io.gokafka.api.storage.BegunSync;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.StorageException;
@@ -8,7 +9,9 @@ import io.gokafka.api.storage.VoteStore;
 import io.gokafka.api.storage.support.RollRule;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What every change of a log needs: the state, the lock against a sync, the manifest, new segments.
@@ -46,6 +49,9 @@ final class LogChanges {
     private Synced synced;
     /** Whether some of it may be in the journal alone; written with that lock. */
     private volatile boolean journaled;
+    /** The piece of the sync that was begun and has not ended. */
+    private Journal.@Nullable Entry begun;
+
     /** Held by every change: the thread that appends and the one that rewrites both make a view from the present one. */
     private final ReentrantLock changing = new ReentrantLock();
     /** Whether the manifest says that the log was cleanly closed. */
@@ -131,6 +137,7 @@ final class LogChanges {
     void exclusively(Change<LogBounds> change) {
         syncing.lock();
         try {
+            dropBegun();
             change(change);
         } finally {
             syncing.unlock();
@@ -143,10 +150,61 @@ final class LogChanges {
         long wanted = state.view().bounds().lastIndex();
         syncing.lock();
         try {
+            dropBegun();
             long durable = state.view().bounds().durableIndex();
             return durable >= wanted ? durable : orFail(this::syncTail);
         } finally {
             syncing.unlock();
+        }
+    }
+
+    /** See {@link io.gokafka.api.storage.PartitionLog#beginSharedSync}. */
+    Optional<BegunSync> beginSharedSync() {
+        if (!syncing.tryLock()) {
+            return Optional.empty();
+        }
+        try {
+            return begun == null ? orFail(this::addTailToJournal) : Optional.empty();
+        } finally {
+            syncing.unlock();
+        }
+    }
+
+    private Optional<BegunSync> addTailToJournal() throws IOException {
+        LogView view = state.view();
+        journaled = true;
+        Optional<Journal.Entry> added =
+                context.shared().journal().add(context.id(), this, view.active(), synced.in(view), view.activeSize());
+        begun = added.orElse(null);
+        return added.map(entry -> () -> endSharedSync(entry, view));
+    }
+
+    /** Waits only for the journal, because the caller has other logs to acknowledge. */
+    private OptionalLong endSharedSync(Journal.Entry entry, LogView view) {
+        if (!entry.await() || !syncing.tryLock()) {
+            return OptionalLong.empty();
+        }
+        try {
+            state.checkChangeable();
+            if (!entry.equals(begun)) {
+                return OptionalLong.empty();
+            }
+            begun = null;
+            long wanted = view.bounds().lastIndex();
+            if (state.view().bounds().durableIndex() < wanted) {
+                synced = Synced.upToNow(view);
+            }
+            return OptionalLong.of(state.raiseDurable(wanted));
+        } finally {
+            syncing.unlock();
+        }
+    }
+
+    /** Ends a begun sync without a result. The sync's piece must not reach the journal after a removal or a close. */
+    private void dropBegun() {
+        if (begun != null) {
+            var _ = begun.await();
+            begun = null;
         }
     }
 
@@ -305,6 +363,7 @@ final class LogChanges {
         changing.lock();
         try {
             try {
+                dropBegun();
                 markClean();
             } finally {
                 closeFiles();

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.storage.BegunSync;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
@@ -24,8 +26,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -240,6 +244,75 @@ class JournalTest {
         }
         PowerLoss.loseAll(undo);
         return found(files);
+    }
+
+    @Test
+    void aSharedSyncSurvivesALossOfPowerWhicheverLogWaitsFirst() throws IOException {
+        List<String> found = foundAfterPowerLoss(new Killer(Integer.MAX_VALUE), storage -> {
+            ReplicaStore store = storage.open(LogFiles.LOG, LogFiles.ONE_SEGMENT);
+            ReplicaStore other = storage.open(new LogId("other"), LogFiles.ONE_SEGMENT);
+            for (int i = 1; i <= 11; i++) {
+                LogFiles.fill(store, 1, 1);
+                LogFiles.fill(other, 1, 1);
+                List<BegunSync> both = List.of(
+                        store.log().beginSharedSync().orElseThrow(),
+                        other.log().beginSharedSync().orElseThrow());
+                assertEquals(i, both.get(i % 2).await().orElseThrow());
+                assertEquals(i, both.get(1 - i % 2).await().orElseThrow());
+            }
+        });
+        assertEquals(11, found.size(), found.toString());
+    }
+
+    @Test
+    void aBegunSyncDoesNotVouchForEntriesThatHaveReplacedItsOwn() throws IOException {
+        List<String> found = foundAfterPowerLoss(new Killer(Integer.MAX_VALUE), storage -> {
+            ReplicaStore store = storage.open(LogFiles.LOG, LogFiles.ONE_SEGMENT);
+            LogFiles.fill(store, 1, 3);
+            BegunSync begun = store.log().beginSharedSync().orElseThrow();
+            store.log().truncateSuffix(2);
+            store.log().append(2, List.of(Batches.of(2, "x"), Batches.of(2, "y")));
+            assertTrue(begun.await().isEmpty());
+            assertEquals(3, store.log().sync());
+        });
+        assertEquals(List.of("0", "x", "y"), found);
+    }
+
+    @Test
+    void aRoundThatFillsSeveralFramesMayBeAwaitedFromItsEnd() throws IOException {
+        List<LogId> logs =
+                IntStream.range(0, 30).mapToObj(i -> new LogId("topic-" + i)).toList();
+        try (FileStorage storage = files.open(JOURNAL, "64MiB")) {
+            List<BegunSync> begun = new ArrayList<>();
+            for (LogId id : logs) {
+                PartitionLog log = storage.open(id, LogConfig.DEFAULT).log();
+                log.append(1, List.of(Batches.ofSize(1, 100_000)));
+                begun.add(log.beginSharedSync().orElseThrow());
+            }
+            assertEquals(1, begun.getLast().await().orElseThrow());
+            copyWithEmptySegments(root.resolve("lost"));
+            begun.subList(0, 29).forEach(sync -> assertEquals(1, sync.await().orElseThrow()));
+        }
+        try (FileStorage storage = new LogFiles(root.resolve("lost")).open()) {
+            logs.forEach(id -> assertEquals(
+                    1, storage.open(id, LogConfig.DEFAULT).log().bounds().lastIndex()));
+        }
+    }
+
+    @Test
+    void loneSmallSyncsUseSpaceThatIsPrepared() throws IOException {
+        StorageContext context = new StorageContext(files.root(), Settings.defaults(), files.clock());
+        try (Storage storage = new FileStorageProvider().open(context)) {
+            ReplicaStore store = storage.open(LogFiles.LOG, LogFiles.ONE_SEGMENT);
+            Set<Long> lengths = new HashSet<>();
+            for (int i = 0; i < 20; i++) {
+                LogFiles.fill(store, 1, 1);
+                store.log().sync();
+                lengths.add(Files.size(JournalFiles.paths(files.root()).getFirst()));
+            }
+            assertEquals(1, lengths.size(), lengths.toString());
+            assertEquals(20, found(withoutSegment("lost")).size());
+        }
     }
 
     @Test

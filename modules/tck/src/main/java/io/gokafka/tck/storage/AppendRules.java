@@ -9,6 +9,7 @@ import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.PartitionLog;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Appending, the bounds, and what makes entries durable. */
@@ -153,6 +154,20 @@ public interface AppendRules extends HasStorage {
         assertEquals(3, world().log().bounds().durableIndex());
         world().fill(1, 10);
         assertEquals(13, world().log().sync());
+    }
+
+    /** A storage that shares no syncs is synced in the usual way. */
+    @Test
+    default void aSharedSyncMakesDurableWhatWasAppendedBeforeItBegan() {
+        PartitionLog log = world().log();
+        world().fill(1, 3);
+        LongSupplier begun = SharedSyncs.begin(log);
+        world().fill(1, 2);
+
+        long durable = begun.getAsLong();
+
+        assertTrue(durable >= 3 && durable <= log.bounds().durableIndex(), durable + " durable in " + log.bounds());
+        assertEquals(5, log.sync());
     }
 
     @Test

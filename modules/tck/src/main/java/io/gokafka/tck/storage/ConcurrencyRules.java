@@ -74,7 +74,9 @@ public interface ConcurrencyRules extends HasStorage {
                 syncers.add(threads.submit(() -> {
                     while (!done.get()) {
                         long before = appended.get();
-                        long durable = log.sync();
+                        long durable = before % 2 == 0
+                                ? log.sync()
+                                : SharedSyncs.begin(log).getAsLong();
                         assertTrue(durable >= before, durable + " durable, " + before + " appended before");
                         assertTrue(log.bounds().durableIndex() >= durable);
                     }

@@ -7,11 +7,14 @@ import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Throttles;
+import io.gokafka.api.storage.BegunSync;
 import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.support.SimpleReplicaStore;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -28,8 +31,22 @@ record MeteredConsensus(Consensus consensus, Histogram syncs) implements Consens
                 syncs.add(System.nanoTime() - start);
                 return durable;
             }
+
+            @Override
+            public Optional<BegunSync> beginSharedSync() {
+                return store.log().beginSharedSync().map(begun -> timed(begun));
+            }
         };
         return consensus.open(spec, SimpleReplicaStore.withLog(store, timed), listener);
+    }
+
+    private BegunSync timed(BegunSync sync) {
+        long start = System.nanoTime();
+        return () -> {
+            OptionalLong durable = sync.await();
+            syncs.add(System.nanoTime() - start);
+            return durable;
+        };
     }
 
     @Override
