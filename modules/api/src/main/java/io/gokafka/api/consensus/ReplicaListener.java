@@ -41,7 +41,7 @@ public interface ReplicaListener {
 
     /**
      * Whether the broker waits until more replicas have an entry than the majority that commits it. If not, a leader may send entries to
-     * the other replicas a fraction of a second later. Asked of a leader at each append.
+     * the other replicas a fraction of a second later. Asked of a leader before it sends.
      */
     default boolean waitsForMoreThanMajority() {
         return false;
@@ -49,7 +49,7 @@ public interface ReplicaListener {
 
     /**
      * Whether those who propose wait for commits, and not just for the leader's log. If not, a leader may gather entries for some
-     * milliseconds before it sends them. Asked of a leader at each append.
+     * milliseconds before it sends them. Asked of a leader before it sends.
      */
     default boolean waitsForCommits() {
         return true;

@@ -46,7 +46,8 @@ final class InSyncReplicas {
      * @throws RequestException {@code NOT_ENOUGH_REPLICAS}
      */
     boolean needsMoreThanCommit(int wanted) {
-        Optional<GroupStatus> status = wanted <= 1 ? Optional.empty() : replica.status();
+        // Two replicas are never more than a majority.
+        Optional<GroupStatus> status = wanted <= 2 ? Optional.empty() : replica.status();
         if (status.isEmpty()) {
             return false;
         }

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.jgroups.Address;
 import org.jgroups.View;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +39,10 @@ final class GroupLink implements GroupTransport, GroupPort {
     private boolean closed;
 
     /** Opens the replica; it is on its own until it is connected. */
-    GroupLink(ReplicaOptions env, Runnable onEnd) {
+    GroupLink(ReplicaOptions env, Executor sends, Runnable onEnd) {
         group = env.spec().id();
         subView = new SubView(env.self(), env.spec().initialVoters());
-        protocol = new GroupProtocol(this, subView);
+        protocol = new GroupProtocol(this, subView, sends);
         replica = new RaftReplica(env, this, () -> {
             disconnect();
             onEnd.run();

@@ -12,8 +12,10 @@ import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Throttles;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.consensus.jgroups.stack.MainChannel;
+import io.gokafka.raft.replica.AnswerTimes;
 import io.gokafka.raft.replica.BrokerThrottle;
 import io.gokafka.raft.replica.CatchUpBudget;
+import io.gokafka.raft.replica.GroupLoop;
 import io.gokafka.raft.replica.RaftReplica;
 import io.gokafka.raft.replica.ReplicaOptions;
 import io.gokafka.raft.replica.Timers;
@@ -28,7 +30,9 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One broker's channel and its groups. Safe for use by several threads. */
 final class JGroupsConsensus implements Consensus {
@@ -39,6 +43,9 @@ final class JGroupsConsensus implements Consensus {
     /** More groups than that are looked at less often, so that an idle broker stays idle. */
     private static final int GROUPS_A_ROUND = 2_500;
 
+    /** The other processors serve clients, peers and the disk. Fewer loops let more partitions share a round. */
+    private static final int PROCESSORS_A_LOOP = 4;
+
     private final ConsensusContext context;
     private final JGroupsSettings settings;
     private final MainChannel channel;
@@ -47,6 +54,11 @@ final class JGroupsConsensus implements Consensus {
     private final Executor executor = task -> threads.newThread(task).start();
     private final CatchUpBudget catchUp = new CatchUpBudget(CatchUpBudget.BYTES);
     private final BrokerThrottle throttle;
+    private final AnswerTimes answerTimes = new AnswerTimes();
+    private final List<GroupLoop> loops = Stream.generate(() -> new GroupLoop(executor, new SharedTimers()))
+            .limit(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), PROCESSORS_A_LOOP))
+            .toList();
+    private final AtomicInteger opened = new AtomicInteger();
     private final Map<LogId, RaftReplica> groups = new ConcurrentHashMap<>();
     private volatile boolean closed;
     private long rounds;
@@ -85,6 +97,7 @@ final class JGroupsConsensus implements Consensus {
 
     @Override
     public ReplicaGroup open(GroupSpec spec, ReplicaStore store, ReplicaListener listener) {
+        GroupLoop loop = loops.get(Math.floorMod(opened.getAndIncrement(), loops.size()));
         ReplicaOptions env = new ReplicaOptions(
                 context.self(),
                 spec,
@@ -93,12 +106,13 @@ final class JGroupsConsensus implements Consensus {
                 context.durability(),
                 settings.raft(),
                 new SharedTimers(),
-                executor,
-                Runnable::run,
+                loop,
+                loop::sync,
                 executor,
                 catchUp,
                 channel.electionRate(),
-                throttle);
+                throttle,
+                answerTimes);
         GroupLink link;
         synchronized (groups) {
             if (closed || groups.containsKey(spec.id())) {
@@ -107,7 +121,7 @@ final class JGroupsConsensus implements Consensus {
                                 + (closed ? " cannot be opened any more: consensus is closed" : " is open already"),
                         null);
             }
-            link = new GroupLink(env, () -> groups.remove(spec.id()));
+            link = new GroupLink(env, loop::send, () -> groups.remove(spec.id()));
             groups.put(spec.id(), link.replica());
         }
         var _ = channel.joined().thenRun(() -> link.connect(channel));
@@ -132,6 +146,7 @@ final class JGroupsConsensus implements Consensus {
     public void close() {
         closed = true;
         List.copyOf(groups.values()).forEach(RaftReplica::close);
+        loops.forEach(GroupLoop::sendAll);
         channel.close();
         timer.shutdownNow();
     }
@@ -149,9 +164,7 @@ final class JGroupsConsensus implements Consensus {
 
         @Override
         public void after(Duration delay, Runnable task) {
-            if (!closed) {
-                var _ = timer.schedule(task, TimerSlack.delay(nanos(), delay.toNanos()), TimeUnit.NANOSECONDS);
-            }
+            var _ = timer.schedule(task, TimerSlack.delay(nanos(), delay.toNanos()), TimeUnit.NANOSECONDS);
         }
     }
 }

@@ -59,7 +59,7 @@ record GroupContext(
                 new TermState(store.votes()),
                 new Peers(options.self(), transport, logState),
                 proposals,
-                new LogSyncer(store.log(), options.durability(), mailbox, onDurable),
+                new LogSyncer(store.log(), options.durability(), mailbox, options.syncs(), onDurable),
                 new Snapshots(store.snapshots()),
                 new Ticker(options.timers(), mailbox, tick),
                 publish);

@@ -41,7 +41,7 @@ final class LeaderState {
         this.term = term;
         this.replicator = new Replicator(context, roles, term, others);
         this.confirmation = new LeaderConfirmation(context, replicator, others.values());
-        this.spares = new SpareFollowers(context, replicator, others.values());
+        this.spares = new SpareFollowers(context, replicator, others.values(), this::feed);
         RecordBatch first = VotersValue.toBatch(voters, !voters.equals(logState.voters()), context.wallMillis());
         termStart = logState.lastIndex() + 1;
         append(List.of(first));
@@ -123,12 +123,6 @@ final class LeaderState {
         }
     }
 
-    private void feedUnlessSpare(Progress progress) {
-        if (!spares.holds(progress)) {
-            feed(progress);
-        }
-    }
-
     /** What followers may take for committed: nothing before the term's first entry is (Raft, section 5.4.2). */
     long commitToShow() {
         return termCommitted() ? logState.commit() : 0;
@@ -148,7 +142,11 @@ final class LeaderState {
         if (takeNew && proposals.hasQueued()) {
             appendQueued();
         }
-        others.values().forEach(takeNew ? this::feedUnlessSpare : this::feed); // a successor needs all
+        if (takeNew) {
+            spares.feedNeeded();
+        } else {
+            others.values().forEach(this::feed); // a successor needs all
+        }
         if (logState.durable() < logState.lastIndex()) {
             context.syncer().request(logState.lastIndex());
         }
@@ -181,7 +179,6 @@ final class LeaderState {
         }
         logState.append(buffers);
         replicator.remember(first, prevTerm, buffers);
-        spares.appended(buffers);
     }
 
     void onAck(BrokerId from, RaftMessage.AppendAck ack) {
@@ -193,6 +190,7 @@ final class LeaderState {
             throw new InvariantBroken(from + " says that it has index " + ack.match()
                     + " of this leader's log, which ends at " + logState.lastIndex());
         }
+        spares.acknowledges(progress, ack.match());
         progress.acked(ack.seq(), ack.match(), ack.voting(), context.now());
         if (!ack.voting()) {
             confirmation.askOnce(progress, commitToShow());
@@ -231,7 +229,7 @@ final class LeaderState {
         if (context.commitTo(commit)) {
             proposals.committedUpTo(commit);
             completeBarriers();
-            others.values().forEach(this::feedUnlessSpare);
+            spares.feedNeeded();
         }
         long everywhere = logState.commit();
         for (Progress progress : others.values()) {
@@ -286,8 +284,10 @@ final class LeaderState {
             if (progress.isOverdue(context.now())) {
                 progress.probeFrom(progress.mode() == Progress.Mode.STREAM ? progress.match() + 1 : progress.next());
             }
-            feed(progress);
-            replicator.tellCommit(progress, commitToShow(progress));
+            if (!spares.holds(progress)) {
+                feed(progress);
+                replicator.tellCommit(progress, commitToShow(progress));
+            }
             busy |= !progress.isIdle();
         }
         busy |= confirmation.ask(commitToShow());

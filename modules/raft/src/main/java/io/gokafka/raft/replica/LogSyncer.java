@@ -1,10 +1,13 @@
 package io.gokafka.raft.replica;
 
 import io.gokafka.api.consensus.Durability;
+import io.gokafka.api.storage.BegunSync;
 import io.gokafka.api.storage.PartitionLog;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,19 +17,63 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threading.</b> For the group's thread, except for the sync itself, whose end is posted to that thread.
  */
 final class LogSyncer {
-    /** One sync, done by whoever comes first. */
-    private final class Sync {
-        private final AtomicBoolean begun = new AtomicBoolean();
+    /** One sync. The group's thread does the sync itself when the group cannot wait for its turn. */
+    private final class Sync implements PendingSync {
+        private final ReentrantLock lock = new ReentrantLock();
         private final CompletableFuture<Long> done = new CompletableFuture<>();
+        private Optional<BegunSync> begun = Optional.empty();
 
-        void run() {
-            if (begun.compareAndSet(false, true)) {
-                try {
-                    done.complete(log.sync());
-                } catch (Throwable fault) {
-                    done.completeExceptionally(fault);
-                }
+        @Override
+        public boolean share() {
+            if (!lock.tryLock()) {
+                return false;
             }
+            try {
+                unlessDone(() -> begun = log.beginSharedSync());
+                return begun.isPresent();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        @Override
+        public boolean awaitShared() {
+            lock.lock();
+            try {
+                unlessDone(() -> begun.ifPresent(sync -> sync.await().ifPresent(done::complete)));
+                begun = Optional.empty();
+                return done.isDone();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        @Override
+        public void await() {
+            lock.lock();
+            try {
+                if (!awaitShared()) {
+                    unlessDone(() -> done.complete(log.sync()));
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        /** After the sync's end the log may be closed. */
+        private void unlessDone(Runnable step) {
+            try {
+                if (!done.isDone()) {
+                    step.run();
+                }
+            } catch (Throwable fault) {
+                done.completeExceptionally(fault);
+            }
+        }
+
+        @Override
+        public void report() {
+            owner.post(() -> ended(this));
         }
 
         long result() {
@@ -41,14 +88,21 @@ final class LogSyncer {
     private final PartitionLog log;
     private final Durability durability;
     private final Mailbox owner;
+    private final Consumer<PendingSync> syncs;
     private final LongConsumer onDurable;
     private long wanted;
     private @Nullable Sync running;
 
-    LogSyncer(PartitionLog log, Durability durability, Mailbox owner, LongConsumer onDurable) {
+    LogSyncer(
+            PartitionLog log,
+            Durability durability,
+            Mailbox owner,
+            Consumer<PendingSync> syncs,
+            LongConsumer onDurable) {
         this.log = log;
         this.durability = durability;
         this.owner = owner;
+        this.syncs = syncs;
         this.onDurable = onDurable;
     }
 
@@ -67,7 +121,7 @@ final class LogSyncer {
     private void start() {
         Sync sync = new Sync();
         running = sync;
-        owner.leave(sync::run, () -> ended(sync));
+        syncs.accept(sync);
     }
 
     @SuppressWarnings("ReferenceEquality") // whether it is still the sync that is waited for
@@ -89,7 +143,7 @@ final class LogSyncer {
         running = null;
         wanted = 0;
         if (sync != null) {
-            sync.run();
+            sync.await();
             onDurable.accept(sync.result());
         }
     }

@@ -19,7 +19,7 @@ final class Progress {
         INSTALL
     }
 
-    private record Sent(long last, int bytes) {}
+    private record Sent(long last, int bytes, long at) {}
 
     private record Borrowed(long seq, CatchUpBudget.Share share) {}
 
@@ -176,7 +176,7 @@ final class Progress {
     }
 
     void sentEntries(long last, int bytes, long now) {
-        inFlight.addLast(new Sent(last, bytes));
+        inFlight.addLast(new Sent(last, bytes, now));
         inFlightBytes += bytes;
         next = last + 1;
         sentAt = now;
@@ -186,6 +186,15 @@ final class Progress {
     /** When entries were last streamed to it, or it came into reach. */
     long entriesSentAt() {
         return entriesSentAt;
+    }
+
+    boolean hasEntriesInFlight() {
+        return !inFlight.isEmpty();
+    }
+
+    /** How long the oldest entries in flight have been unacknowledged; 0 when none are in flight. */
+    long unansweredNanos(long now) {
+        return inFlight.isEmpty() ? 0 : now - inFlight.getFirst().at();
     }
 
     /** A message was sent that must be answered before the next. */

@@ -69,7 +69,7 @@ public final class RaftReplica implements ReplicaGroup {
     public RaftReplica(ReplicaOptions options, GroupTransport transport, Runnable onEnd) {
         this.options = options;
         this.onEnd = onEnd;
-        mailbox = new Mailbox(options.executor(), options.syncs(), this::afterBatch, this::failed);
+        mailbox = new Mailbox(options.executor(), this::afterBatch, this::failed);
         group = new RaftGroup(options, mailbox, transport, this::publish);
         context = group.context();
         watch = new LeaderWatch(context, group, group.plannedChanges());

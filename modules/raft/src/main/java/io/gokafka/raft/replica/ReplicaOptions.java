@@ -7,6 +7,7 @@ import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.raft.RaftSettings;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * What a replica is given.
@@ -19,11 +20,12 @@ import java.util.concurrent.Executor;
  * @param settings the settings
  * @param timers the clock
  * @param executor runs the group's own thread
- * @param syncs runs syncs of the log when the group's thread has let go of the group: at once, on that thread, if it likes
+ * @param syncs runs the syncs of the log, outside of the group's thread
  * @param reads runs reads for replicas that are behind
  * @param catchUp how much of what they read may be under way; shared by all groups of a broker
  * @param electionRate shared by all groups of a broker
  * @param throttle limits the copies to new replicas; shared by all groups of a broker
+ * @param answerTimes shared by all groups of a broker
  */
 public record ReplicaOptions(
         BrokerId self,
@@ -34,11 +36,12 @@ public record ReplicaOptions(
         RaftSettings settings,
         Timers timers,
         Executor executor,
-        Executor syncs,
+        Consumer<PendingSync> syncs,
         Executor reads,
         CatchUpBudget catchUp,
         ElectionRate electionRate,
-        BrokerThrottle throttle) {
+        BrokerThrottle throttle,
+        AnswerTimes answerTimes) {
     /** For a replica whose copies have no limit. */
     public ReplicaOptions(
             BrokerId self,
@@ -49,7 +52,7 @@ public record ReplicaOptions(
             RaftSettings settings,
             Timers timers,
             Executor executor,
-            Executor syncs,
+            Consumer<PendingSync> syncs,
             Executor reads,
             CatchUpBudget catchUp,
             ElectionRate electionRate) {
@@ -66,6 +69,7 @@ public record ReplicaOptions(
                 reads,
                 catchUp,
                 electionRate,
-                new BrokerThrottle(self, timers));
+                new BrokerThrottle(self, timers),
+                new AnswerTimes());
     }
 }

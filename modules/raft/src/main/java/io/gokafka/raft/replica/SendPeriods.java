@@ -3,13 +3,16 @@ package io.gokafka.raft.replica;
 import java.time.Duration;
 
 /**
- * Lets a follower be sent entries once in each period of 10 ms. So a lone batch goes at once, and a stream of them in few messages. All
- * groups of a broker have the same periods: their messages share packets, and the follower's syncs.
+ * While no producer waits for commits, a follower gets full batches once in each period of 10 ms. So a lone batch goes at once, and a stream of
+ * batches goes in few messages.
  *
  * <p>For the group's thread.
  */
 final class SendPeriods {
-    private static final long PERIOD_NANOS = Duration.ofMillis(10).toNanos();
+    private static final Duration PERIOD = Duration.ofMillis(10);
+
+    /** Half of a default batch of Kafka's producers. */
+    private static final int FULL_BATCH = 8 << 10;
 
     private final GroupContext context;
     private boolean isDue;
@@ -19,13 +22,16 @@ final class SendPeriods {
     }
 
     /** Whether a follower has had its turn; if so, the group runs again when the next period begins. */
-    boolean holds(Progress follower) {
+    boolean holds(Progress follower, long unsentBytes) {
+        if (unsentBytes < FULL_BATCH || context.options().listener().waitsForCommits()) {
+            return false;
+        }
         long now = context.now();
-        long intoPeriod = Math.floorMod(now, PERIOD_NANOS);
+        long intoPeriod = Math.floorMod(now, PERIOD.toNanos());
         boolean holds = now - follower.entriesSentAt() <= intoPeriod;
         if (holds && !isDue) {
             isDue = true;
-            context.ticker().once(Duration.ofNanos(PERIOD_NANOS - intoPeriod), () -> isDue = false);
+            context.ticker().atEndOf(PERIOD, () -> isDue = false);
         }
         return holds;
     }

@@ -1,89 +1,139 @@
 package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
-import java.nio.ByteBuffer;
+import io.gokafka.api.consensus.Durability;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * Decides which followers get their entries later, and many at once. A commit needs a majority only. While producers send full batches,
- * the followers that are furthest ahead get each one at once. The others get them at the next tick, or when {@link #MOST_BYTES} have
- * gathered, and take them with one write, one sync and one answer.
+ * Decides which followers get their entries later, and many at once. A commit needs only a majority, so only the followers with the shortest
+ * {@link AnswerTimes} get each entry at once. The other followers are spare. A spare follower gets its entries at the end of the
+ * {@link #PERIOD}, or when {@link #MOST_BYTES} have gathered. All groups of a broker have the same periods, so their entries share one
+ * packet, one sync and one answer.
  *
- * <p>A follower that stalls is overtaken at the next tick, and changes places with the spare one. Small batches are never held: their
- * producers wait for each answer, and gain by the faster of two followers.
- *
- * <p>While no producer waits for a commit, the followers that are not spare get full batches once in each of the {@link SendPeriods}.
+ * <p>A follower that stalls delays a commit until the end of the period. A spare follower then takes its place.
  *
  * <p>For the group's thread.
  */
 final class SpareFollowers {
-    /** Half of a default batch of Kafka's producers; less where the window is small. */
-    private static final int FULL_BATCH = 8 << 10;
+    static final Duration PERIOD = Duration.ofMillis(50);
 
     private static final int MOST_BYTES = 512 << 10;
 
     private final GroupContext context;
     private final Replicator replicator;
     private final Collection<Progress> followers;
+    private final Consumer<Progress> feed;
+    private final AnswerTimes times;
     private final SendPeriods periods;
-    private boolean isBulk;
-    private boolean isPaced;
+    private boolean isTimed;
+    /** The index whose sync in the leader's own log is being timed; 0 for none. */
+    private long syncGoal;
 
-    /** @param followers a live view */
-    SpareFollowers(GroupContext context, Replicator replicator, Collection<Progress> followers) {
+    private long syncSince;
+
+    /**
+     * @param followers a live view
+     * @param feed sends a follower its entries
+     */
+    SpareFollowers(
+            GroupContext context, Replicator replicator, Collection<Progress> followers, Consumer<Progress> feed) {
         this.context = context;
         this.replicator = replicator;
         this.followers = followers;
+        this.feed = feed;
         this.periods = new SendPeriods(context);
+        this.times = context.options().answerTimes();
     }
 
-    /** Notes what the leader has appended last. */
-    void appended(List<ByteBuffer> batches) {
-        isBulk = batches.getLast().remaining()
-                        >= Math.min(FULL_BATCH, context.settings().window() / 32)
-                && !context.options().spec().promptCommits()
-                && !context.options().listener().waitsForMoreThanMajority();
-        isPaced = isBulk && !context.options().listener().waitsForCommits();
+    /** Feeds the followers that cannot wait. The other followers are fed at the end of the period. */
+    void feedNeeded() {
+        timeOwnSync();
+        for (Progress follower : followers) {
+            if (!holds(follower)) {
+                feed.accept(follower);
+            }
+        }
     }
 
-    /** Whether a follower's entries may wait; if so, the group is due to look again. */
+    /** Whether a follower's entries may wait. If so, the group runs again in time. */
     boolean holds(Progress follower) {
-        if (!isBulk || !counts(follower)) {
+        long unsent = replicator.cachedFrom(follower.next());
+        if (!mayGather(follower, unsent)) {
             return false;
         }
         if (!isSpare(follower)) {
-            return isPaced && mayGather(follower) && periods.holds(follower);
+            return periods.holds(follower, unsent);
         }
-        boolean holds = mayGather(follower);
-        if (holds) {
-            context.ticker().soon();
+        if (!isTimed) {
+            isTimed = true;
+            context.ticker().atEndOf(PERIOD, this::endPeriod);
         }
-        return holds;
+        return true;
     }
 
-    private boolean mayGather(Progress follower) {
-        long unsent = replicator.cachedFrom(follower.next());
-        // Within the window, so that they stay in memory.
-        return unsent > 0 && unsent < Math.min(MOST_BYTES, context.settings().window() / 2);
+    /** Notes how long a follower has taken, before its progress takes the acknowledgement. */
+    void acknowledges(Progress follower, long match) {
+        if (match > follower.match() && follower.hasEntriesInFlight()) {
+            times.add(follower.replica(), follower.unansweredNanos(context.now()));
+        }
     }
 
-    /** Whether the leader and the followers ahead of this one are a majority. */
+    private void timeOwnSync() {
+        LogState log = context.logState();
+        if (syncGoal > 0 && log.durable() >= syncGoal) {
+            times.add(context.self(), context.now() - syncSince);
+            syncGoal = 0;
+        }
+        if (syncGoal == 0
+                && log.durable() < log.lastIndex()
+                && context.options().durability() == Durability.SYNC) {
+            syncGoal = log.lastIndex();
+            syncSince = context.now();
+        }
+    }
+
+    private void endPeriod() {
+        isTimed = false;
+        for (Progress follower : followers) {
+            long unanswered = follower.unansweredNanos(context.now());
+            if (unanswered > times.of(follower.replica())) {
+                times.add(follower.replica(), unanswered); // a broker that has stalled gives no other sample
+            }
+            feed.accept(follower);
+        }
+    }
+
+    private boolean mayGather(Progress follower, long unsent) {
+        // Within the window, so that the entries stay in memory.
+        return unsent > 0
+                && unsent < Math.min(MOST_BYTES, context.settings().window() / 2)
+                && counts(follower)
+                && !context.options().spec().promptCommits()
+                && !context.options().listener().waitsForMoreThanMajority();
+    }
+
+    /** Whether the replicas that are preferred to a follower are a majority. A leader with a slow disk is not among them. */
     private boolean isSpare(Progress follower) {
         List<BrokerId> voters = context.logState().voters();
-        int ahead = voters.contains(context.self()) ? 1 : 0;
+        int before =
+                voters.contains(context.self()) && times.prefers(context.self(), follower.replica(), context.self())
+                        ? 1
+                        : 0;
         for (Progress other : followers) {
-            if (counts(other) && isAhead(other, follower, voters)) {
-                ahead++;
+            if (times.prefers(other.replica(), follower.replica(), context.self()) && counts(other) && keepsUp(other)) {
+                before++;
             }
         }
-        return ahead > voters.size() / 2;
+        return before > voters.size() / 2;
     }
 
-    private static boolean isAhead(Progress one, Progress other, List<BrokerId> voters) {
-        return one.match() == other.match()
-                ? voters.indexOf(one.replica()) < voters.indexOf(other.replica())
-                : one.match() > other.match();
+    private boolean keepsUp(Progress follower) {
+        boolean isFedFromMemory =
+                follower.next() > context.logState().lastIndex() || replicator.cachedFrom(follower.next()) > 0;
+        return isFedFromMemory && follower.unansweredNanos(context.now()) < PERIOD.toNanos();
     }
 
     private boolean counts(Progress follower) {

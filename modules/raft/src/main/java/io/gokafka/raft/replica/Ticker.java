@@ -7,6 +7,9 @@ import java.util.function.BooleanSupplier;
 final class Ticker {
     private static final Duration TICK = Duration.ofMillis(200);
 
+    /** Ticks come up to this much early, so that the ticks of many groups share a round. */
+    private static final Duration STEP = Duration.ofMillis(100);
+
     private final Timers timers;
     private final Mailbox mailbox;
     private final BooleanSupplier work;
@@ -27,13 +30,17 @@ final class Ticker {
     void soon() {
         if (!ticking) {
             ticking = true;
-            timers.after(TICK, () -> mailbox.post(this::tick));
+            timers.after(TICK.minusNanos(sinceStartOf(STEP)), () -> mailbox.post(this::tick));
         }
     }
 
-    /** Runs a task after a while. As after any task, a leader then sends what it can. */
-    void once(Duration delay, Runnable task) {
-        timers.after(delay, () -> mailbox.post(task));
+    /** Runs a task at the end of the present period. All groups of a broker have the same periods. */
+    void atEndOf(Duration period, Runnable task) {
+        timers.after(period.minusNanos(sinceStartOf(period)), () -> mailbox.post(task));
+    }
+
+    private long sinceStartOf(Duration period) {
+        return Math.floorMod(timers.nanos(), period.toNanos());
     }
 
     private void tick() {

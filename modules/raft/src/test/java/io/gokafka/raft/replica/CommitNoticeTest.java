@@ -16,6 +16,7 @@ class CommitNoticeTest {
     /** Leads with a log of two entries, committed everywhere. */
     private static Bench leading() {
         Bench bench = Bench.voter().notPrompt().log(1).lead();
+        bench.listener.waitForMoreThanMajority(); // no follower is spare
         bench.arrives(B, ack(100, 2)).arrives(C, ack(100, 2)).run().pass(Duration.ofSeconds(1));
         bench.sent.clear();
         return bench;

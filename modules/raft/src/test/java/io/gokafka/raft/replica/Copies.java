@@ -198,7 +198,8 @@ final class Copies implements Timers {
                     Copies.this::soon,
                     new CatchUpBudget(CatchUpBudget.BYTES),
                     new ElectionRate(now),
-                    throttleOf(self));
+                    throttleOf(self),
+                    new AnswerTimes());
             replica = new RaftReplica(options, this, () -> {});
         }
 

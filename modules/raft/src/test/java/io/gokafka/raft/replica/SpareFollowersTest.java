@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /** When the follower that a commit does not need gets its entries. */
 class SpareFollowersTest {
     private static final String FULL = "x".repeat(16 << 10);
-    private static final Duration TICK = Duration.ofMillis(200);
 
     private final Bench bench = Bench.voter().notPrompt().log(1).lead();
 
@@ -23,7 +22,11 @@ class SpareFollowersTest {
     void followersKeepUp() {
         bench.arrives(B, ack(100, 2)).arrives(C, ack(100, 2)).run();
         propose("small", 1);
-        bench.arrives(B, ack(101, 3)).arrives(C, ack(101, 3)).run().pass(Duration.ofSeconds(1));
+        bench.arrives(B, ack(101, 3))
+                .pass(SpareFollowers.PERIOD)
+                .arrives(C, ack(101, 3))
+                .run()
+                .pass(Duration.ofSeconds(1));
         bench.sent.clear();
     }
 
@@ -45,14 +48,14 @@ class SpareFollowersTest {
     }
 
     @Test
-    void fullBatchesGoToOneFollowerAtOnceAndToTheOtherTogetherAtTheTick() {
+    void fullBatchesGoToOneFollowerAtOnceAndToTheOtherTogetherAtTheEndOfThePeriod() {
         propose(FULL, 3);
         assertEquals(List.of("b1", "b1", "b1"), sent());
         bench.arrives(B, ack(110, 6)).run();
         assertEquals(6, bench.replica().status().commitIndex());
         assertEquals(List.of(), sent());
 
-        bench.pass(TICK);
+        bench.pass(SpareFollowers.PERIOD);
 
         assertEquals(List.of("c3"), sent());
     }
@@ -68,7 +71,7 @@ class SpareFollowersTest {
     @Test
     void followerThatStallsIsOvertakenAndChangesPlaces() {
         propose(FULL, 1);
-        bench.pass(TICK).arrives(C, ack(110, 4)).run();
+        bench.pass(SpareFollowers.PERIOD).arrives(C, ack(110, 4)).run();
         assertEquals(4, bench.replica().status().commitIndex());
         assertEquals(List.of("b1", "c1"), sent());
 
@@ -88,11 +91,31 @@ class SpareFollowersTest {
     }
 
     @Test
-    void smallBatchGoesToBothWithWhatWasHeld() {
-        propose(FULL, 1);
-        propose("small", 1);
+    void smallBatchesWaitForTheSpareFollowerToo() {
+        propose("small", 2);
+        assertEquals(List.of("b1", "b1"), sent());
+        bench.pass(SpareFollowers.PERIOD);
+        assertEquals(List.of("c2"), sent());
+    }
 
-        assertEquals(List.of("b1", "b1", "c2"), sent().stream().sorted().toList());
+    @Test
+    void theFollowerThatAnswersSoonerIsPreferred() {
+        propose("small", 1);
+        bench.pass(Duration.ofMillis(20)).arrives(B, ack(110, 4)).run();
+        bench.pass(Duration.ofMillis(1)).arrives(C, ack(110, 4)).run();
+        assertEquals(List.of("b1", "c1"), sent());
+        propose("small", 1);
+        assertEquals(List.of("c1"), sent());
+    }
+
+    @Test
+    void noFollowerIsSpareWhileTheLeadersDiskIsSlow() {
+        bench.propose("small");
+        bench.runOne().arrives(B, ack(110, 4)).sleep(Duration.ofMillis(20)).run();
+        bench.arrives(C, ack(110, 4)).run().sent.clear();
+        bench.propose("small");
+        bench.runOne().sleep(Duration.ofMillis(40)).run();
+        assertEquals(List.of("b1", "c1"), sent().stream().sorted().toList());
     }
 
     @Test
@@ -129,7 +152,7 @@ class SpareFollowersTest {
     void smallBatchesAreNeverPaced() {
         bench.listener.waitForCommits(false);
         propose("small", 2);
-        assertEquals(List.of("b1", "b1", "c1", "c1"), sent().stream().sorted().toList());
+        assertEquals(List.of("b1", "b1"), sent());
     }
 
     @Test

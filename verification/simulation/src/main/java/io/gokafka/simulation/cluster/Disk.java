@@ -2,6 +2,7 @@ package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.storage.BegunSync;
 import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.PartitionLog;
@@ -15,6 +16,8 @@ import io.gokafka.simulation.runtime.Waits;
 import io.gokafka.simulation.world.Scheduler;
 import io.gokafka.tck.storage.InMemoryStorageProvider;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** The logs of one machine, in memory. A sync takes simulated time, and a crash loses some of the entries that were not synced. */
@@ -65,7 +68,11 @@ final class Disk {
     }
 
     private void awaitSync() {
-        Waits.exactly(chance.between(1, slow ? SLOW_SYNC_NANOS : USUAL_SYNC_NANOS));
+        Waits.exactly(syncNanos());
+    }
+
+    private long syncNanos() {
+        return chance.between(1, slow ? SLOW_SYNC_NANOS : USUAL_SYNC_NANOS);
     }
 
     private final class SlowStorage implements Storage {
@@ -119,6 +126,23 @@ final class Disk {
             public long sync() {
                 awaitSync();
                 return log.sync();
+            }
+
+            @Override
+            public Optional<BegunSync> beginSharedSync() {
+                if (chance.between(0, 4) == 0) {
+                    return Optional.empty();
+                }
+                long doneAt = System.nanoTime() + syncNanos();
+                long wanted = log.bounds().lastIndex();
+                return Optional.of(() -> {
+                    if (doneAt > System.nanoTime()) {
+                        Waits.exactly(doneAt - System.nanoTime());
+                    }
+                    return chance.between(0, 8) == 0
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(Math.min(wanted, log.sync()));
+                });
             }
         };
     }

@@ -14,9 +14,11 @@ import io.gokafka.api.consensus.Throttles;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.raft.RaftSettings;
 import io.gokafka.raft.message.RaftMessage;
+import io.gokafka.raft.replica.AnswerTimes;
 import io.gokafka.raft.replica.BrokerThrottle;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
+import io.gokafka.raft.replica.GroupLoop;
 import io.gokafka.raft.replica.GroupTransport;
 import io.gokafka.raft.replica.RaftReplica;
 import io.gokafka.raft.replica.ReplicaOptions;
@@ -47,6 +49,9 @@ final class SimulatedConsensus implements Consensus, Timers {
     private final Map<LogId, Group> groups = new LinkedHashMap<>();
     private final CatchUpBudget catchUp = new CatchUpBudget(CatchUpBudget.BYTES);
     private final BrokerThrottle throttle;
+    private final AnswerTimes answerTimes = new AnswerTimes();
+    private final Executor threads = Thread::startVirtualThread;
+    private final GroupLoop loop = new GroupLoop(threads, this);
     private final ElectionRate electionRate = new ElectionRate(System.nanoTime());
     private Set<BrokerId> peers;
     private Map<BrokerId, SimulatedConsensus> view;
@@ -78,7 +83,6 @@ final class SimulatedConsensus implements Consensus, Timers {
             throw new ConsensusException.Refused(
                     "group " + spec.id() + " is open already, or consensus is closed", null);
         }
-        Executor threads = Thread::startVirtualThread;
         Group group = new Group(new ReplicaOptions(
                 context.self(),
                 spec,
@@ -87,12 +91,13 @@ final class SimulatedConsensus implements Consensus, Timers {
                 context.durability(),
                 settings,
                 this,
-                threads,
-                Runnable::run,
+                loop,
+                loop::sync,
                 threads,
                 catchUp,
                 electionRate,
-                throttle));
+                throttle,
+                answerTimes));
         groups.put(spec.id(), group);
         group.views.changed(Map.copyOf(view));
         return group.replica;
@@ -196,6 +201,7 @@ final class SimulatedConsensus implements Consensus, Timers {
     public void close() {
         broker.consensus = Optional.empty();
         List.copyOf(groups.values()).forEach(group -> group.replica.close());
+        loop.sendAll();
         broker.cluster().failureDetector().changed();
     }
 
@@ -228,12 +234,12 @@ final class SimulatedConsensus implements Consensus, Timers {
             SimulatedConsensus target = view.get(to);
             if (target != null) {
                 byte[] copy = Arrays.copyOfRange(payload, offset, offset + length);
-                broker.cluster()
+                loop.send(() -> broker.cluster()
                         .send(
                                 broker.machine().node(),
                                 target.broker.machine().node(),
                                 target.broker.process(),
-                                () -> target.received(SimulatedConsensus.this, id, message, copy));
+                                () -> target.received(SimulatedConsensus.this, id, message, copy)));
             }
         }
 

@@ -60,8 +60,7 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
         this.id = spec.id();
         this.listener = listener;
         this.onEnd = onEnd;
-        mailbox = new Mailbox(
-                task -> shared.threads().execute(() -> locked(task)), Runnable::run, this::settle, this::failed);
+        mailbox = new Mailbox(task -> shared.threads().execute(() -> locked(task)), this::settle, this::failed);
         inFlight = new ByteBudget(shared.settings().maxInFlight(), shared.inFlight());
         log = new StoreLog(spec, store, shared.durability());
         group = new Group(shared, spec, log, listener, network, this);

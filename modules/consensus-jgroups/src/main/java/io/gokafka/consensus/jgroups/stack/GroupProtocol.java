@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.EmptyMessage;
@@ -31,11 +32,17 @@ public final class GroupProtocol extends Protocol {
 
     private final GroupPort port;
     private final SubView subView;
+    private final Executor sends;
     private volatile @Nullable Address leader;
     private @Nullable View view;
 
-    /** For a replica. */
-    public GroupProtocol(GroupPort port, SubView subView) {
+    /**
+     * For a replica.
+     *
+     * @param sends hands messages to the channel, in their order
+     */
+    public GroupProtocol(GroupPort port, SubView subView, Executor sends) {
+        this.sends = sends;
         this.port = port;
         this.subView = subView;
         setId(ID);
@@ -50,7 +57,7 @@ public final class GroupProtocol extends Protocol {
                     : new BytesMessage(address.get(), payload, offset, length);
             message.putHeader(id, new RpcHeader(MessageCodec.encode(rpc)));
             message.setFlag(Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC);
-            down_prot.down(message);
+            sends.execute(() -> down_prot.down(message));
         }
     }
 

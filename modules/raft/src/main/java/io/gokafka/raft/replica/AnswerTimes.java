@@ -1,0 +1,51 @@
+package io.gokafka.raft.replica;
+
+import io.gokafka.api.BrokerId;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How long each broker, this one included, has lately taken to make entries durable. All groups of a broker share the times, so they prefer the same
+ * followers, and their messages share packets and syncs.
+ *
+ * <p><b>Threading.</b> Safe for use by several threads.
+ */
+public final class AnswerTimes {
+    /** A new sample has one part in so many of the average. */
+    private static final int SMOOTHING = 8;
+
+    /** Longer times count as this one, so that an outage is soon forgotten. */
+    private static final long LONGEST_NANOS = 200_000_000;
+
+    private final Map<BrokerId, Long> averages = new ConcurrentHashMap<>();
+
+    /** Knows no broker yet. */
+    public AnswerTimes() {}
+
+    void add(BrokerId broker, long nanos) {
+        averages.merge(broker, Math.min(nanos, LONGEST_NANOS), (average, now) -> average + (now - average) / SMOOTHING);
+    }
+
+    /**
+     * Whether a leader prefers one broker to another. Among brokers of similar speed, each leader prefers itself, then the next name after its own. So the
+     * choice is steady, and the load is even.
+     */
+    boolean prefers(BrokerId one, BrokerId other, BrokerId leader) {
+        int order = Long.compare(roughMillis(one), roughMillis(other));
+        if (order == 0) {
+            order = Boolean.compare(one.compareTo(leader) < 0, other.compareTo(leader) < 0);
+        }
+        return (order == 0 ? one.compareTo(other) : order) < 0;
+    }
+
+    /** 0, 1, 2, 4, 8 and so on. */
+    private long roughMillis(BrokerId broker) {
+        return Long.highestOneBit(TimeUnit.NANOSECONDS.toMillis(of(broker)));
+    }
+
+    /** The moving average in nanoseconds; 0 for a broker that has not been tried. */
+    long of(BrokerId broker) {
+        return averages.getOrDefault(broker, 0L);
+    }
+}

@@ -1,0 +1,214 @@
+package io.gokafka.raft.replica;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the mailboxes of many groups in rounds. A round runs the mailboxes that have work, then sends their messages, then syncs their logs.
+ * So the partitions of one request or one packet share one thread, one packet to each peer, and one sync. A round waits for no further work:
+ * rounds grow with the load, and a record then costs less.
+ *
+ * <p>The next round runs while the last round's sync waits for the disk. A mailbox may wait too, as for a vote or a new segment. So a round
+ * that lasts longer than {@link #LONGEST_ROUND} is ended, and each remaining mailbox gets a thread of its own.
+ *
+ * <p><b>Threading.</b> Safe for use by several threads. No public method blocks. An idle loop has no thread and no timer.
+ */
+public final class GroupLoop implements Executor {
+    static final Duration LONGEST_ROUND = Duration.ofMillis(10);
+
+    /** A round also runs so many tasks that arrive after its start, because a request's partitions arrive one by one. */
+    static final int LATE_TASKS = 64;
+
+    private static final System.Logger LOG = System.getLogger(GroupLoop.class.getName());
+    private static final long NO_ROUND = 0;
+
+    private final Executor threads;
+    private final Timers timers;
+    private final Queue<Runnable> sends = new ConcurrentLinkedQueue<>();
+    /** Keeps the messages in order when an ended round still sends. */
+    private final ReentrantLock sending = new ReentrantLock();
+
+    // Guarded by this.
+    private final Deque<Runnable> tasks = new ArrayDeque<>();
+    private final List<PendingSync> syncs = new ArrayList<>();
+    private long running = NO_ROUND;
+    private long lastRound = NO_ROUND;
+    private boolean hasStarted;
+    private long startedAt;
+    private boolean isWatched;
+
+    /**
+     * Makes an idle loop.
+     *
+     * @param threads starts a thread for each task
+     */
+    public GroupLoop(Executor threads, Timers timers) {
+        this.threads = threads;
+        this.timers = timers;
+    }
+
+    /** Runs a mailbox in the present or the next round. */
+    @Override
+    public void execute(Runnable task) {
+        synchronized (this) {
+            tasks.add(task);
+        }
+        wake();
+    }
+
+    /** Sends a message at the end of the round, in the order of the calls. The sending must not block. */
+    public void send(Runnable message) {
+        sends.add(message);
+        wake();
+    }
+
+    /** Syncs a log at the end of the round. */
+    public void sync(PendingSync sync) {
+        synchronized (this) {
+            syncs.add(sync);
+        }
+        wake();
+    }
+
+    private void wake() {
+        long round = beginIfDue();
+        if (round != NO_ROUND) {
+            threads.execute(() -> work(round));
+        }
+    }
+
+    private synchronized long beginIfDue() {
+        return tasks.isEmpty() && syncs.isEmpty() && sends.isEmpty() ? NO_ROUND : begin();
+    }
+
+    /** Returns the number of a round that the caller must run; {@link #NO_ROUND} while another round runs. */
+    private synchronized long begin() {
+        if (running != NO_ROUND) {
+            return NO_ROUND;
+        }
+        running = ++lastRound;
+        hasStarted = false;
+        return running;
+    }
+
+    /** A round's time counts from here, because more threads do not help a round that waits for a processor. Returns the waiting tasks. */
+    private synchronized int start() {
+        hasStarted = true;
+        startedAt = timers.nanos();
+        if (!isWatched) {
+            isWatched = true;
+            timers.after(LONGEST_ROUND, this::watch);
+        }
+        return tasks.size();
+    }
+
+    private void work(long first) {
+        for (long round = first; round != NO_ROUND; ) {
+            runTasks(round);
+            sendAll();
+            List<PendingSync> due = end(round);
+            wake();
+            List<PendingSync> done = syncTogether(due);
+            // This thread also runs the round that the reports cause, which saves a change of threads.
+            round = done.isEmpty() ? NO_ROUND : begin();
+            done.forEach(PendingSync::report);
+        }
+    }
+
+    private void runTasks(long round) {
+        for (int left = start() + LATE_TASKS; left > 0; left--) {
+            Runnable task = nextTask(round);
+            if (task == null) {
+                return;
+            }
+            run(task);
+        }
+    }
+
+    private synchronized @Nullable Runnable nextTask(long round) {
+        return running == round ? tasks.poll() : null;
+    }
+
+    /** Sends the waiting messages now, as before the network is closed. */
+    public void sendAll() {
+        sending.lock();
+        try {
+            for (Runnable message = sends.poll(); message != null; message = sends.poll()) {
+                run(message);
+            }
+        } finally {
+            sending.unlock();
+        }
+    }
+
+    private static void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) { // the round's other tasks belong to other groups
+            LOG.log(System.Logger.Level.ERROR, "a task of a Raft group has failed", e);
+        }
+    }
+
+    /** Returns the waiting syncs. */
+    private synchronized List<PendingSync> end(long round) {
+        if (running == round) {
+            running = NO_ROUND;
+        }
+        List<PendingSync> due = List.copyOf(syncs);
+        syncs.clear();
+        return due;
+    }
+
+    /** Returns the syncs that this thread has awaited. A sync that cannot be shared gets a thread of its own. */
+    private List<PendingSync> syncTogether(List<PendingSync> due) {
+        if (due.size() == 1) {
+            due.getFirst().await();
+            return due;
+        }
+        return keepShared(keepShared(due, PendingSync::share), PendingSync::awaitShared);
+    }
+
+    private List<PendingSync> keepShared(List<PendingSync> all, Predicate<PendingSync> step) {
+        List<PendingSync> shared = new ArrayList<>(all.size());
+        for (PendingSync sync : all) {
+            if (step.test(sync)) {
+                shared.add(sync);
+            } else {
+                threads.execute(sync);
+            }
+        }
+        return shared;
+    }
+
+    private void watch() {
+        endIfTooLong().forEach(threads::execute);
+        wake();
+    }
+
+    /** Returns the tasks that the ended round has not reached. */
+    private synchronized List<Runnable> endIfTooLong() {
+        isWatched = false;
+        if (running == NO_ROUND || !hasStarted) {
+            return List.of();
+        }
+        long left = startedAt + LONGEST_ROUND.toNanos() - timers.nanos();
+        if (left > 0) {
+            isWatched = true;
+            timers.after(Duration.ofNanos(left), this::watch);
+            return List.of();
+        }
+        running = NO_ROUND;
+        List<Runnable> waiting = List.copyOf(tasks);
+        tasks.clear();
+        return waiting;
+    }
+}
