@@ -33,6 +33,11 @@ public interface TopicDirectory {
         return new ReadAdvice.Leader();
     }
 
+    /** A new watch without partitions; empty when the broker offers none, as during its start. */
+    default Optional<FetchWatch> watch() {
+        return Optional.empty();
+    }
+
     /**
      * A topic.
      *

@@ -169,6 +169,7 @@ final class BrokerCore implements AutoCloseable {
         parts.add("leader reports", kernel.reports());
         RequestHandlers.add(
                 kernel,
+                topics,
                 new BrokerRemoval(config.id(), metadata, consensus, peers::topicsOf),
                 new BrokerSettings(plugins.settings(), plugins.keys()),
                 plugins.names(),

@@ -2,156 +2,181 @@ package io.gokafka.broker.partition;
 
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.request.Isolation;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until partitions can have so many more bytes, or are not what they were, or the time is up. It reads nothing: it counts what is
- * committed meanwhile.
+ * Waits until partitions can have so many more bytes, or are not what they were, or the time is up. The wait reads nothing: it counts what is
+ * committed meanwhile. A wake-up costs only as much as partitions have changed.
  *
- * <p>Threading: for the thread that started it.
+ * <p>Threading: for one thread at a time.
+ *
+ * @param <K> the caller's name of a partition
  */
-public final class FetchWait implements AutoCloseable {
+public final class FetchWait<K> implements AutoCloseable {
     /** More than any reader waits for, and not so much that a sum of it overflows. */
     private static final long ANY = Integer.MAX_VALUE;
 
-    /** A partition, and where it stood when it was read. */
-    private static final class Watched {
-        private final HostedPartition partition;
-        private final long offset;
-        private final Isolation isolation;
-        private Role role;
-        private boolean stopped;
-        private long bytes;
-        private long highWatermark;
-        private long end;
-
-        Watched(HostedPartition partition, long offset, Isolation isolation) {
-            this.partition = partition;
-            this.offset = offset;
-            this.isolation = isolation;
-            mark();
+    /**
+     * Where a partition stood before the caller looked at it.
+     *
+     * @param end up to where the reader could read
+     * @param bytes a count that grows with the committed bytes
+     */
+    public record Mark(Role role, boolean takesPart, long bytes, long highWatermark, long end) {
+        private static Mark of(HostedPartition partition, Isolation isolation) {
+            PartitionReader reader = partition.reader();
+            Role role = partition.replica().role();
+            long bytes = reader.committedBytes();
+            // The end first: a reader at the high watermark must see a commit between the two as growth.
+            long end = reader.end(isolation);
+            return new Mark(role, partition.replica().takesPart(), bytes, reader.highWatermark(), end);
         }
 
-        void mark() {
-            role = partition.replica().role();
-            stopped = hasStopped();
-            bytes = partition.reader().committedBytes();
-            highWatermark = partition.reader().highWatermark();
-            end = partition.reader().end(isolation);
+        /** Whether a transaction or the topic's delay keeps committed records from the reader. */
+        private boolean holdsBack() {
+            return end < highWatermark;
         }
+    }
 
+    /** What a reader wants of a partition. */
+    private record Position(long offset, Isolation isolation, Mark mark) {
         /**
          * Bytes that were counted early, before the mark, are missing here: so a record counts for a byte at least. What belongs to a transaction
          * counts when that has ended, with all that was held back by it. Delayed records count when they are due.
          */
-        long growth() {
+        long growth(HostedPartition partition) {
             PartitionReader reader = partition.reader();
+            if (!partition.replica().role().equals(mark.role)
+                    || partition.replica().takesPart() != mark.takesPart
+                    || reader.logStartOffset() > offset) {
+                return ANY;
+            }
             long now = reader.end(isolation);
-            if (now == end) {
+            if (now == mark.end) {
                 return 0;
             }
-            boolean heldBack = end < highWatermark;
-            return heldBack ? ANY : Math.max(reader.committedBytes() - bytes, now - end);
-        }
-
-        private boolean hasStopped() {
-            return partition.replica().status().isEmpty();
-        }
-
-        boolean hasChanged() {
-            return !partition.replica().role().equals(role)
-                    || hasStopped() != stopped
-                    || partition.reader().logStartOffset() > offset;
+            return mark.holdsBack() ? ANY : Math.max(reader.committedBytes() - mark.bytes, now - mark.end);
         }
     }
 
-    private final WakeUp wakeUp = new WakeUp();
-    private final List<Watched> watched = new ArrayList<>();
-    private final long deadline;
-    private boolean over;
+    /** A partition runs its watcher at each change, on any thread. */
+    private final class Watcher implements Runnable {
+        private final K key;
+        private final HostedPartition partition;
+        private final AtomicBoolean isQueued = new AtomicBoolean();
+        /** Null once the partition is forgotten. */
+        private @Nullable Position position;
 
-    private FetchWait(long deadline) {
-        this.deadline = deadline;
+        Watcher(K key, HostedPartition partition) {
+            this.key = key;
+            this.partition = partition;
+        }
+
+        @Override
+        public void run() {
+            if (isQueued.compareAndSet(false, true)) {
+                woken.add(this);
+                wakeUp.wake();
+            }
+        }
+
+        void stop() {
+            partition.replica().highWatermark().remove(this);
+            position = null;
+            changing.remove(this);
+        }
     }
 
-    /** Starts the clock. */
-    public static FetchWait start(Duration atMost) {
-        FetchWait wait = new FetchWait(System.nanoTime() + atMost.toNanos());
-        wait.over = atMost.isZero();
-        return wait;
+    private final Map<K, Watcher> watchers = new HashMap<>();
+    private final Queue<Watcher> woken = new ConcurrentLinkedQueue<>();
+    /** The partitions that were woken since their marks, or hold records back. */
+    private final Set<Watcher> changing = new LinkedHashSet<>();
+
+    private volatile WakeUp wakeUp = new WakeUp();
+
+    /** Watches no partition yet. */
+    public FetchWait() {}
+
+    /** Watches a partition that is read from an offset, and forgets its changes so far. Look at the partition after this call. */
+    public Mark watch(K key, HostedPartition partition, long offset, Isolation isolation) {
+        Watcher watcher = watchers.get(key);
+        if (watcher == null || !watcher.partition.equals(partition)) {
+            forget(key);
+            watcher = new Watcher(key, partition);
+            watchers.put(key, watcher);
+            partition.replica().highWatermark().add(watcher);
+        }
+        Mark mark = Mark.of(partition, isolation);
+        watcher.position = new Position(offset, isolation, mark);
+        if (mark.holdsBack()) {
+            changing.add(watcher);
+        } else {
+            changing.remove(watcher);
+        }
+        return mark;
     }
 
-    /** Watches one more partition, which is read from an offset. */
-    public void watch(HostedPartition partition, long offset, Isolation isolation) {
-        partition.replica().highWatermark().add(wakeUp);
-        watched.add(new Watched(partition, offset, isolation));
+    /** Stops watching a partition. */
+    public void forget(K key) {
+        Watcher watcher = watchers.remove(key);
+        if (watcher != null) {
+            watcher.stop();
+        }
     }
 
-    /** Forgets what happened so far; read the partitions after this, then {@link #await}. */
-    public void mark() {
-        watched.forEach(Watched::mark);
+    /** Hands out the partitions that may have changed since their marks. */
+    public void forEachChanged(Consumer<K> action) {
+        takeWoken();
+        changing.forEach(watcher -> action.accept(watcher.key));
+    }
+
+    private void takeWoken() {
+        for (Watcher watcher = woken.poll(); watcher != null; watcher = woken.poll()) {
+            watcher.isQueued.set(false);
+            if (watcher.position != null) {
+                changing.add(watcher);
+            }
+        }
     }
 
     /**
      * Waits.
      *
-     * @param bytes how much more there must be
+     * @param bytes how much more there must be than at the marks
+     * @param deadline as {@link System#nanoTime}
+     * @return false when the time is up
      */
-    public void await(long bytes) throws InterruptedException {
-        while (!over) {
+    public boolean await(long bytes, long deadline) throws InterruptedException {
+        wakeUp = new WakeUp(); // for this thread
+        for (long now = System.nanoTime(); deadline - now > 0; now = System.nanoTime()) {
             wakeUp.reset();
-            long wakeAt = nextDueOrDeadline();
-            if (watched.stream().anyMatch(Watched::hasChanged) || growth() >= bytes) {
-                return;
+            takeWoken();
+            long sleep = deadline - now;
+            long growth = 0;
+            for (Watcher watcher : changing) {
+                sleep = Math.min(sleep, watcher.partition.reader().nanosUntilDue());
+                growth += Objects.requireNonNull(watcher.position).growth(watcher.partition);
             }
-            over = !wakeUp.await(wakeAt) && wakeAt == deadline;
+            if (growth >= bytes) {
+                return true;
+            }
+            var _ = wakeUp.await(now + sleep);
         }
-    }
-
-    private long nextDueOrDeadline() {
-        long sleep = Long.MAX_VALUE;
-        for (Watched each : watched) {
-            sleep = Math.min(sleep, each.partition.reader().nanosUntilDue());
-        }
-        if (sleep == Long.MAX_VALUE) {
-            return deadline;
-        }
-        long now = System.nanoTime();
-        return sleep < deadline - now ? now + sleep : deadline;
-    }
-
-    /**
-     * Up to where a partition could be read at the mark, so before what was read since.
-     *
-     * @param which the partition, in the order in which they were given to be watched
-     */
-    public long markedEnd(int which) {
-        return watched.get(which).end;
-    }
-
-    /**
-     * Whether there is a committed record in a partition where it is read from, or later.
-     *
-     * @param which as for {@link #markedEnd}
-     */
-    public boolean hasRecord(int which) {
-        Watched read = watched.get(which);
-        return read.partition.reader().hasRecordFrom(read.offset, read.isolation);
-    }
-
-    private long growth() {
-        return watched.stream().mapToLong(Watched::growth).sum();
-    }
-
-    /** Whether the time is up, also when there was always a reason to look again. */
-    public boolean isOver() {
-        return over || System.nanoTime() - deadline >= 0;
+        return false;
     }
 
     @Override
     public void close() {
-        watched.forEach(w -> w.partition.replica().highWatermark().remove(wakeUp));
+        watchers.values().forEach(Watcher::stop);
+        watchers.clear();
     }
 }

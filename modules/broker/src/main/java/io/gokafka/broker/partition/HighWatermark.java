@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 public final class HighWatermark {
     private volatile long offset;
-    private final Set<WakeUp> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
     private final Queue<Runnable> calls = new ConcurrentLinkedQueue<>();
 
     /** The offset now. */
@@ -20,13 +20,13 @@ public final class HighWatermark {
         return offset;
     }
 
-    /** Registers to be woken at every commit and at what else may matter, until {@link #remove}. */
-    void add(WakeUp wakeUp) {
-        waiting.add(wakeUp);
+    /** As {@link #call}, for fetches: thousands may wait, so they are removed in constant time and run in no order. */
+    void add(Runnable watcher) {
+        waiting.add(watcher);
     }
 
-    void remove(WakeUp wakeUp) {
-        waiting.remove(wakeUp);
+    void remove(Runnable watcher) {
+        waiting.remove(watcher);
     }
 
     /** Registers a short call at every commit and at what else may matter, until {@link #forget}. */
@@ -47,7 +47,7 @@ public final class HighWatermark {
     /** Wakes those who wait, so that they look at what else may have changed. */
     void wakeAll() {
         if (!waiting.isEmpty()) {
-            waiting.forEach(WakeUp::wake);
+            waiting.forEach(Runnable::run);
         }
         calls.forEach(Runnable::run);
     }

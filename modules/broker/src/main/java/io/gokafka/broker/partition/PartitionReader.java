@@ -165,7 +165,7 @@ public final class PartitionReader {
     }
 
     /** Whether a record that may be read stands at an offset or later. */
-    boolean hasRecordFrom(long offset, Isolation isolation) {
+    public boolean hasRecordFrom(long offset, Isolation isolation) {
         long limit = end(isolation);
         return undamaged(() -> {
             try {
@@ -187,6 +187,11 @@ public final class PartitionReader {
                 throw outOfRange(offset);
             }
         }
+    }
+
+    /** Whether a read from an offset is likely to fail with {@code OFFSET_OUT_OF_RANGE}. Does not wait for a proof of leadership. */
+    public boolean seemsOutOfRange(long offset) {
+        return offset < logStartOffset() || (isBeyondEnd(offset) && replica.isLeader());
     }
 
     private boolean isBeyondEnd(long offset) {

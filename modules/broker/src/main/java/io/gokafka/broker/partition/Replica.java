@@ -47,6 +47,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     private final AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
     private final HighWatermark highWatermark = new HighWatermark();
     private volatile boolean begun;
+    private volatile boolean isClosed;
     private final ProducerWaits waits = new ProducerWaits();
     private volatile @Nullable ReplicaGroup group;
     private volatile Role role = new Role.Follower(0, Optional.empty());
@@ -195,6 +196,11 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     /** What stopped the replica, if something did. */
     public Optional<Throwable> fault() {
         return Optional.ofNullable(fault.get());
+    }
+
+    /** Whether the replica is open and has not failed. Cheaper than {@link #status}. */
+    public boolean takesPart() {
+        return group != null && fault.get() == null && !isClosed;
     }
 
     /** The group's state; empty before it is open, and when it is closed or has failed. */
@@ -357,6 +363,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     /** Leaves the group and closes the store. */
     @Override
     public void close() {
+        isClosed = true;
         try {
             ReplicaGroup open = group;
             if (open != null) {

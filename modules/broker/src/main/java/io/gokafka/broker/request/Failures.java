@@ -81,9 +81,19 @@ public final class Failures {
 
     /** Refuses to read from a replica that has stopped: it would tell the same for ever, and readers would wait for more. */
     static void checkTakesPart(Replica replica) {
-        if (replica.status().isEmpty()) {
+        if (!replica.takesPart()) {
             throw new RequestException(
                     ErrorCode.NO_LEADER, "this broker's replica of the partition has stopped; ask another broker");
+        }
+    }
+
+    /** Refuses a fetch that this replica must not answer. */
+    void checkServes(Replica replica, Fetch.Partition wanted, boolean anyReplica) {
+        checkTerm(replica, wanted.term());
+        if (anyReplica) {
+            checkTakesPart(replica);
+        } else {
+            checkLeads(replica);
         }
     }
 

@@ -8,21 +8,16 @@ import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.LogSlice;
-import io.gokafka.broker.partition.FetchWait;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionReader;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Fetches: reads what there is, and waits for more if that is too little. */
+/** Fetches: waits until there is enough, and reads it. */
 final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
-    /** No fetch waits longer; the client asks again. */
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
-
     /** The most that one fetch answers, so that readers cannot fill the memory. */
-    private static final int MOST_BYTES = 64 << 20;
+    static final int MOST_BYTES = 64 << 20;
 
     /** An answer that lists so many aborted transactions gets no records of further partitions. */
     private static final int MOST_ABORTED = 10_000;
@@ -39,39 +34,24 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
     public Fetch.Result answer(Fetch request, RequestContext context) throws InterruptedException {
         check(request);
         lookup.awaitOpened(request.partitions());
-        Duration wait = request.maxWait().compareTo(LONGEST_WAIT) < 0 ? request.maxWait() : LONGEST_WAIT;
-        try (FetchWait waiting = FetchWait.start(wait)) {
-            boolean all = request.partitions().stream().allMatch(p -> watches(waiting, p, request.isolation()));
-            while (true) {
-                waiting.mark();
-                Fetch.Result result = read(request);
-                long missing = all ? missingOrClosed(request, result, waiting) : 0;
-                if (missing <= 0 || waiting.isOver()) {
-                    return result;
-                }
-                result.close();
-                waiting.await(missing);
+        if (request.maxWait().isPositive()) {
+            try (WatchedPartitions watched = new WatchedPartitions(lookup, failures)) {
+                var _ = watched.await(request);
             }
         }
+        return read(request);
     }
 
     private static void check(Fetch request) {
         boolean negative = request.minBytes() < 0
                 || request.maxBytes() < 0
                 || request.maxWait().isNegative();
-        if (negative || request.partitions().stream().anyMatch(p -> p.maxBytes() < 0)) {
+        for (Fetch.Partition partition : request.partitions()) {
+            negative |= partition.maxBytes() < 0;
+        }
+        if (negative) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "byte counts and waiting times of a fetch are 0 or more");
-        }
-    }
-
-    /** Whether there is something to wait for; if not, reading says why, and that is the answer. */
-    private boolean watches(FetchWait waiting, Fetch.Partition wanted, Isolation isolation) {
-        try {
-            waiting.watch(lookup.partition(wanted.topic(), wanted.partition()), wanted.offset(), isolation);
-            return true;
-        } catch (RequestException e) {
-            return false;
         }
     }
 
@@ -102,12 +82,7 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
     private Fetch.PartitionResult read(Fetch request, Fetch.Partition wanted, boolean mayRead, int maxBytes) {
         try {
             HostedPartition partition = lookup.partition(wanted.topic(), wanted.partition());
-            failures.checkTerm(partition.replica(), wanted.term());
-            if (request.anyReplica()) {
-                Failures.checkTakesPart(partition.replica());
-            } else {
-                failures.checkLeads(partition.replica());
-            }
+            failures.checkServes(partition.replica(), wanted, request.anyReplica());
             PartitionReader reader = partition.reader();
             long startOffset = reader.logStartOffset();
             LogSlice slice = mayRead ? reader.read(wanted.offset(), maxBytes, request.isolation()) : LogSlice.EMPTY;
@@ -147,50 +122,5 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
                 LogSlice.EMPTY,
                 result.lastStableOffset(),
                 List.of());
-    }
-
-    private long missingOrClosed(Fetch request, Fetch.Result result, FetchWait waiting) {
-        try {
-            return missing(request, result, waiting);
-        } catch (RuntimeException e) {
-            result.close(); // a partition was deleted or found damaged meanwhile
-            throw e;
-        }
-    }
-
-    /**
-     * How many bytes the answer lacks; 0 when it can be given. Batches without records, which compaction may have left at the end, do not
-     * count: clients that go on from records only would ask for them again without a pause.
-     */
-    private long missing(Fetch request, Fetch.Result result, FetchWait waiting) {
-        long bytes = 0;
-        for (int i = 0; i < result.partitions().size(); i++) {
-            Fetch.PartitionResult partition = result.partitions().get(i);
-            if (partition.failure().isPresent()) {
-                return 0; // the client must know at once
-            }
-            int read = partition.records().size();
-            bytes += read > 0 && waiting.hasRecord(i) ? read : 0;
-        }
-        long missing = Math.min(request.minBytes(), Math.min(request.maxBytes(), MOST_BYTES)) - bytes;
-        return missing > 0 && bytes > 0 && endsBeforeItsTime(request, result, waiting) ? 0 : missing;
-    }
-
-    /**
-     * A read ends before an entry of the log's own, though there was more: waiting would not make it more. What was committed since it
-     * began is none of that, the next read has it.
-     */
-    private boolean endsBeforeItsTime(Fetch request, Fetch.Result result, FetchWait waiting) {
-        for (int i = 0; i < result.partitions().size(); i++) {
-            Fetch.Partition wanted = request.partitions().get(i);
-            int read = result.partitions().get(i).records().size();
-            if (read > 0
-                    && lookup.partition(wanted.topic(), wanted.partition())
-                            .reader()
-                            .hasMoreThan(wanted.offset(), waiting.markedEnd(i), read, wanted.maxBytes())) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -27,16 +27,18 @@ public final class RequestHandlers {
     /**
      * Adds the handlers to the kernel's router.
      *
+     * @param topics offers watches of partitions from now on
      * @param plugins the names of the plugins, for people
      */
     public static void add(
             KernelServices kernel,
+            TopicIndex topics,
             BrokerRemoval removal,
             BrokerSettings settings,
             List<String> plugins,
             ConsensusLimits consensus) {
         RequestRouter router = kernel.router();
-        addPartitionHandlers(kernel, BrokerConfig.from(settings.settings()), consensus);
+        addPartitionHandlers(kernel, topics, BrokerConfig.from(settings.settings()), consensus);
         router.add(
                 DescribeBroker.class,
                 new DescribeBrokerHandler(
@@ -59,7 +61,8 @@ public final class RequestHandlers {
         router.tellFeatures(() -> FeatureVersions.at(kernel.directory().level()));
     }
 
-    private static void addPartitionHandlers(KernelServices kernel, BrokerConfig config, ConsensusLimits consensus) {
+    private static void addPartitionHandlers(
+            KernelServices kernel, TopicIndex topics, BrokerConfig config, ConsensusLimits consensus) {
         RequestRouter router = kernel.router();
         ClusterMetadata metadata = kernel.metadata();
         ClusterDirectory directory = kernel.directory();
@@ -75,6 +78,7 @@ public final class RequestHandlers {
                 config.topics().autoCreate());
         router.add(Produce.class, new ProduceHandler(lookup));
         FetchHandler fetch = new FetchHandler(lookup, failures);
+        topics.watchBy(() -> new WatchedPartitions(lookup, failures));
         ClientQuotas quotas = kernel.security().quotas();
         router.add(Fetch.class, (request, context) -> fetch.handle(quotas.limit(request, context), context));
         new PartitionHandlers(

@@ -1,5 +1,6 @@
 package io.gokafka.broker.request;
 
+import io.gokafka.api.transport.FetchWatch;
 import io.gokafka.api.transport.ReadAdvice;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class TopicIndex implements TopicDirectory {
     private volatile @Nullable ClusterDirectory cluster;
     private volatile Supplier<ClusterImage> images = () -> ClusterImage.EMPTY;
+
+    private volatile Optional<Supplier<FetchWatch>> watches = Optional.empty();
 
     /** Makes an empty one. */
     public TopicIndex() {}
@@ -38,6 +41,15 @@ public final class TopicIndex implements TopicDirectory {
 
     private static Topic describe(ClusterImage.Topic topic) {
         return new Topic(topic.name(), topic.id(), topic.partitionCount());
+    }
+
+    void watchBy(Supplier<FetchWatch> source) {
+        watches = Optional.of(source);
+    }
+
+    @Override
+    public Optional<FetchWatch> watch() {
+        return watches.map(Supplier::get);
     }
 
     /** Takes leaders and replicas from there. */

@@ -21,6 +21,7 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.api.transport.FetchWatch;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.config.BrokerKeys;
@@ -56,6 +57,7 @@ import io.gokafka.broker.request.ConsensusLimits;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestHandlers;
 import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.topic.TopicConfig;
@@ -122,6 +124,8 @@ public final class BrokerWorld implements AutoCloseable {
     public final List<Worker> jobs;
 
     /** How much time has passed for groups that has not passed for others. */
+    private final TopicIndex topicIndex = new TopicIndex();
+
     private final AtomicLong groupsAhead = new AtomicLong();
 
     private final LeaderReports reports;
@@ -168,6 +172,7 @@ public final class BrokerWorld implements AutoCloseable {
         internalTopics = kernel.internalTopics();
         RequestHandlers.add(
                 kernel,
+                topicIndex,
                 new BrokerRemoval(SELF, metadata, consensus, peers::topicsOf),
                 new BrokerSettings(SETTINGS, BrokerKeys.all()),
                 List.of(),
@@ -328,5 +333,10 @@ public final class BrokerWorld implements AutoCloseable {
         public void close() {
             // there is nothing
         }
+    }
+
+    /** A watch of this broker's partitions. */
+    public FetchWatch watch() {
+        return topicIndex.watch().orElseThrow();
     }
 }

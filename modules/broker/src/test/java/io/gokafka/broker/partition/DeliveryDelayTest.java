@@ -229,10 +229,9 @@ final class DeliveryDelayTest {
     private CompletableFuture<Boolean> waitingFetch() {
         CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
         Thread fetch = Thread.ofVirtual().start(() -> {
-            try (FetchWait wait = FetchWait.start(PartitionWorld.LONG)) {
-                wait.watch(world.partition(), 0, READ_UNCOMMITTED);
-                wait.await(1);
-                timedOut.complete(wait.isOver());
+            try (FetchWait<Integer> wait = new FetchWait<>()) {
+                wait.watch(0, world.partition(), 0, READ_UNCOMMITTED);
+                timedOut.complete(!wait.await(1, System.nanoTime() + PartitionWorld.LONG.toNanos()));
             } catch (InterruptedException | RuntimeException e) {
                 timedOut.completeExceptionally(e);
             }

@@ -46,7 +46,8 @@ final class WaitingTest {
         Thread.ofVirtual().start(() -> {
             try {
                 WakeUp wakeUp = new WakeUp();
-                highWatermark.add(wakeUp);
+                Runnable wake = wakeUp::wake;
+                highWatermark.add(wake);
                 long deadline = System.nanoTime() + Duration.ofMinutes(5).toNanos();
                 long seen = 0;
                 while (seen < MOVES) {
@@ -57,7 +58,7 @@ final class WaitingTest {
                     }
                     seen = now;
                 }
-                highWatermark.remove(wakeUp);
+                highWatermark.remove(wake);
                 end.complete(seen);
             } catch (InterruptedException e) {
                 end.completeExceptionally(e);
@@ -90,11 +91,9 @@ final class WaitingTest {
     void aFetchWaitDoesNotTurnRoundAndRoundAboutAReplicaThatHasStopped() throws InterruptedException {
         try (PartitionWorld world = new PartitionWorld()) {
             world.group().fail(new IllegalStateException("disk"));
-            try (FetchWait wait = FetchWait.start(Duration.ofMillis(5))) {
-                wait.watch(world.partition(), 0, Isolation.READ_UNCOMMITTED);
-                wait.mark();
-                wait.await(1);
-                assertTrue(wait.isOver(), "nothing has changed since it was read");
+            try (FetchWait<Integer> wait = new FetchWait<>()) {
+                wait.watch(0, world.partition(), 0, Isolation.READ_UNCOMMITTED);
+                assertFalse(wait.await(1, System.nanoTime() + 5_000_000), "nothing has changed since it was read");
             }
         }
     }
@@ -103,17 +102,13 @@ final class WaitingTest {
     void aFetchWaitWatchesSeveralPartitionsAndForgetsThemWhenItIsClosed() throws InterruptedException {
         try (PartitionWorld first = new PartitionWorld();
                 PartitionWorld second = new PartitionWorld()) {
-            try (FetchWait wait = FetchWait.start(Duration.ofMinutes(5))) {
-                wait.watch(first.partition(), 0, Isolation.READ_UNCOMMITTED);
-                wait.watch(second.partition(), 0, Isolation.READ_UNCOMMITTED);
-                wait.mark();
+            try (FetchWait<Integer> wait = new FetchWait<>()) {
+                wait.watch(0, first.partition(), 0, Isolation.READ_UNCOMMITTED);
+                wait.watch(1, second.partition(), 0, Isolation.READ_UNCOMMITTED);
                 second.produced(TestBatches.plain("a"));
-                wait.await(1);
-                assertFalse(wait.isOver());
+                assertTrue(wait.await(1, System.nanoTime() + PartitionWorld.LONG.toNanos()));
             }
-            try (FetchWait none = FetchWait.start(Duration.ZERO)) {
-                assertTrue(none.isOver());
-            }
+            assertFalse(new FetchWait<Integer>().await(1, System.nanoTime()));
         }
     }
 
@@ -124,12 +119,10 @@ final class WaitingTest {
             CompletableFuture<Boolean> marked = new CompletableFuture<>();
             CompletableFuture<Boolean> done = new CompletableFuture<>();
             Thread.ofVirtual().start(() -> {
-                try (FetchWait wait = FetchWait.start(Duration.ofMinutes(5))) {
-                    wait.watch(world.partition(), 0, Isolation.READ_UNCOMMITTED);
-                    wait.mark();
+                try (FetchWait<Integer> wait = new FetchWait<>()) {
+                    wait.watch(0, world.partition(), 0, Isolation.READ_UNCOMMITTED);
                     marked.complete(true);
-                    wait.await(3L * one);
-                    done.complete(wait.isOver());
+                    done.complete(!wait.await(3L * one, System.nanoTime() + PartitionWorld.LONG.toNanos()));
                 } catch (InterruptedException e) {
                     done.completeExceptionally(e);
                 }
@@ -147,33 +140,29 @@ final class WaitingTest {
     @Test
     void whoWaitsForAnyRecordIsWokenByTheLastOfVeryManyThatWereInFlight() throws InterruptedException {
         try (PartitionWorld world = new PartitionWorld();
-                FetchWait wait = FetchWait.start(PartitionWorld.LONG)) {
+                FetchWait<Integer> wait = new FetchWait<>()) {
             world.group().holdCommits();
             for (int i = 0; i < 400; i++) {
                 var _ = world.send(TestBatches.plain("a"));
             }
             long last = world.partition().replica().log().bounds().lastIndex();
             world.group().commitTo(last - 100);
-            wait.watch(world.partition(), 300, Isolation.READ_UNCOMMITTED);
-            wait.mark();
+            wait.watch(0, world.partition(), 300, Isolation.READ_UNCOMMITTED);
             world.group().commit();
-            wait.await(1);
-            assertFalse(wait.isOver());
+            assertTrue(wait.await(1, System.nanoTime() + PartitionWorld.LONG.toNanos()));
         }
     }
 
     @Test
     void aReplicaThatLosesItsRoleOrIsClosedWakesThoseWhoWait() throws InterruptedException {
         PartitionWorld world = new PartitionWorld();
-        try (FetchWait wait = FetchWait.start(Duration.ofMinutes(5))) {
-            wait.watch(world.partition(), 0, Isolation.READ_UNCOMMITTED);
-            wait.mark();
+        try (FetchWait<Integer> wait = new FetchWait<>()) {
+            wait.watch(0, world.partition(), 0, Isolation.READ_UNCOMMITTED);
             world.group().follow(java.util.Optional.empty());
-            wait.await(1);
-            wait.mark();
+            assertTrue(wait.await(1, System.nanoTime() + PartitionWorld.LONG.toNanos()));
+            wait.watch(0, world.partition(), 0, Isolation.READ_UNCOMMITTED);
             world.close();
-            wait.await(1);
-            assertFalse(wait.isOver());
+            assertTrue(wait.await(1, System.nanoTime() + PartitionWorld.LONG.toNanos()));
         }
         assertFalse(world.partition().replica().isLeader());
         assertTrue(world.partition().replica().status().isEmpty());

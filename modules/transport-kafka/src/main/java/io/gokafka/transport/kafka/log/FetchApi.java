@@ -4,6 +4,7 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -55,7 +56,13 @@ final class FetchApi implements Api<FetchRequestData> {
         return switch (sessions.open(request, call.version())) {
             case FetchContext.Refused(Errors error) ->
                 CompletableFuture.completedFuture(new FetchResponseData().setErrorCode(error.code()));
-            case FetchContext.Readable context -> new FetchCall(request, call, context, topics, requests).run(maxBytes);
+            case FetchContext.Incremental context -> {
+                int id = request.sessionId();
+                call.cleanups().add(List.of(sessions, id), () -> sessions.closeWatch(id));
+                yield new FetchCall(request, call, context, topics, requests, maxBytes).readChanges(context);
+            }
+            case FetchContext.Readable context ->
+                new FetchCall(request, call, context, topics, requests, maxBytes).readAll();
         };
     }
 

@@ -4,6 +4,8 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -11,9 +13,8 @@ import io.gokafka.transport.kafka.api.SliceRecords;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,47 +44,108 @@ final class FetchCall {
     private final FetchContext.Readable context;
     private final TopicDirectory topics;
     private final Requests requests;
+    private final int limit;
     private final RackReads racks = new RackReads();
     private final CompletableFuture<FetchResponseData> answer = new CompletableFuture<>();
     private final Map<FetchWanted, Fetched> refused = new HashMap<>();
     private final SequencedMap<FetchWanted, String> named = new LinkedHashMap<>();
 
+    private List<FetchWanted> toRead = List.of();
+
+    /** @param limit bytes in the answer, whatever the client wants */
     FetchCall(
             FetchRequestData request,
             Call call,
             FetchContext.Readable context,
             TopicDirectory topics,
-            Requests requests) {
+            Requests requests,
+            int limit) {
         this.request = request;
         this.call = call;
         this.context = context;
         this.topics = topics;
         this.requests = requests;
+        this.limit = limit;
     }
 
-    /** @param limit bytes in the answer, whatever the client wants */
-    CompletableFuture<FetchResponseData> run(int limit) {
-        context.wanted().forEach(this::resolve);
+    /** Has the broker wait for all partitions, and read them. */
+    CompletableFuture<FetchResponseData> readAll() {
+        submit(context.wanted(), request.maxWaitMs());
+        return answer;
+    }
+
+    /** Waits at the session's watch, and reads the partitions that have changed. */
+    CompletableFuture<FetchResponseData> readChanges(FetchContext.Incremental next) {
+        Optional<SessionWatch> watch = next.session().takeWatch(topics);
+        Optional<List<Fetch.Partition>> changes = watch.flatMap(taken -> taken.takeChanges(this::readableName));
+        if (changes.isEmpty()) {
+            watch.ifPresent(SessionWatch::close);
+            return readAll();
+        }
+        Fetch fetch =
+                fetch(changes.get(), request.maxWaitMs(), !request.rackId().isEmpty());
+        Thread waiter = Thread.ofVirtual().name("Fetch").start(() -> awaitAndRead(next, watch.get(), fetch));
+        onCancel(waiter::interrupt);
+        return answer;
+    }
+
+    private void awaitAndRead(FetchContext.Incremental next, SessionWatch watch, Fetch fetch) {
+        boolean isLent = true;
+        try {
+            List<FetchKey> changed = watch.await(fetch);
+            isLent = false;
+            next.session().giveBack(watch, next.epoch());
+            submit(next.session().toRead(changed), 0);
+        } catch (InterruptedException | RuntimeException | Error e) { // the connection waits for an outcome
+            if (isLent) {
+                watch.close();
+            }
+            answer.completeExceptionally(e);
+        }
+    }
+
+    private void submit(List<FetchWanted> partitions, int maxWaitMillis) {
+        toRead = partitions;
+        partitions.forEach(this::resolve);
         if (named.isEmpty()) {
             finish(List.of());
-            return answer;
+            return;
         }
-        CompletableFuture<Fetch.Result> reading = requests.submit(fetch(limit), call.context());
+        List<Fetch.Partition> known = new ArrayList<>();
+        named.forEach((wanted, name) -> known.add(wanted.of(name)));
+        // A client learns at once of what cannot be read.
+        int wait = refused.isEmpty() && !racks.redirects() ? maxWaitMillis : 0;
+        CompletableFuture<Fetch.Result> reading =
+                requests.submit(fetch(known, wait, racks.readsFollower()), call.context());
+        onCancel(() -> reading.cancel(true));
+        var _ = reading.whenComplete(this::read);
+    }
+
+    private void onCancel(Runnable action) {
         var _ = answer.whenComplete((_, _) -> {
             if (answer.isCancelled()) {
-                reading.cancel(true);
+                action.run();
             }
         });
-        var _ = reading.whenComplete(this::read);
-        return answer;
+    }
+
+    private Optional<String> topicName(FetchKey key) {
+        return byIds()
+                ? topics.find(Uuids.of(key.topicId())).map(TopicDirectory.Topic::name)
+                : Optional.of(key.topic());
+    }
+
+    private Optional<String> readableName(FetchKey key) {
+        return topicName(key)
+                .filter(name -> call.rights().has(call.context(), Right.topic(Operation.READ, name)))
+                .filter(name -> request.rackId().isEmpty()
+                        || !RackReads.redirects(topics.advise(name, key.partition(), request.rackId())));
     }
 
     private void resolve(FetchWanted wanted) {
         FetchKey key = wanted.key();
         boolean knowsTopics = requests.isOpen(); // not while the broker starts
-        Optional<String> name = byIds()
-                ? topics.find(Uuids.of(key.topicId())).map(TopicDirectory.Topic::name)
-                : Optional.of(key.topic());
+        Optional<String> name = topicName(key);
         if (name.isEmpty()) {
             Errors error = knowsTopics ? Errors.UNKNOWN_TOPIC_ID : Errors.NOT_LEADER_OR_FOLLOWER;
             refused.put(wanted, FetchAnswer.refused(wanted, error));
@@ -101,15 +163,11 @@ final class FetchCall {
         return call.version() >= FetchKey.IDS_SINCE;
     }
 
-    private Fetch fetch(int limit) {
-        List<Fetch.Partition> partitions = new ArrayList<>();
-        named.forEach((wanted, name) -> partitions.add(new Fetch.Partition(
-                name, wanted.key().partition(), wanted.offset(), wanted.maxBytes(), wanted.leaderEpoch())));
+    private Fetch fetch(List<Fetch.Partition> partitions, int maxWaitMillis, boolean anyReplica) {
         int maxBytes = Math.clamp(request.maxBytes(), 0, limit);
         int minBytes = Math.clamp(request.minBytes(), 0, maxBytes);
-        // A client learns at once of what cannot be read.
-        int wait = refused.isEmpty() && !racks.redirects() ? Math.max(0, request.maxWaitMs()) : 0;
-        return new Fetch(partitions, minBytes, maxBytes, Duration.ofMillis(wait), racks.readsFollower(), isolation());
+        Duration wait = Duration.ofMillis(Math.max(0, maxWaitMillis));
+        return new Fetch(partitions, minBytes, maxBytes, wait, anyReplica, isolation());
     }
 
     private Isolation isolation() {
@@ -144,19 +202,22 @@ final class FetchCall {
 
     /** @param results in the order of the names; none when nothing was read */
     private void finish(List<Fetch.PartitionResult> results) {
-        Map<FetchWanted, Fetched> read = new HashMap<>(refused);
-        int next = 0;
-        for (Map.Entry<FetchWanted, String> entry : named.entrySet()) {
-            if (next < results.size()) {
-                read.put(entry.getKey(), fetched(entry.getKey(), entry.getValue(), results.get(next)));
-                next++;
+        List<Fetched> all = new ArrayList<>(toRead.size());
+        Iterator<Fetch.PartitionResult> read = results.iterator();
+        for (FetchWanted wanted : toRead) {
+            Fetched refusal = refused.get(wanted);
+            if (refusal != null) {
+                all.add(refusal);
+            } else if (read.hasNext()) {
+                all.add(fetched(wanted, nameOf(wanted), read.next()));
+            } else {
+                all.add(FetchAnswer.refused(wanted, Errors.UNKNOWN_SERVER_ERROR));
             }
         }
-        List<Fetched> all = context.wanted().stream()
-                .map(wanted -> read.getOrDefault(wanted, FetchAnswer.refused(wanted, Errors.UNKNOWN_SERVER_ERROR)))
-                .toList();
         FetchContext.Selection selection = context.select(all);
-        dropUnanswered(all, selection);
+        if (selection.error() != Errors.NONE) { // else all records are sent, and closed after that
+            all.forEach(fetched -> SliceRecords.close(fetched.data().records()));
+        }
         respond(selection);
     }
 
@@ -178,21 +239,14 @@ final class FetchCall {
         return topics.find(id).filter(topic -> topic.name().equals(name)).isEmpty();
     }
 
-    /** What is left out is not sent, so nobody else closes it. */
-    private static void dropUnanswered(List<Fetched> all, FetchContext.Selection selection) {
-        Set<Fetched> answered = Collections.newSetFromMap(new IdentityHashMap<>());
-        answered.addAll(selection.answered());
-        all.stream()
-                .filter(fetched -> !answered.contains(fetched))
-                .forEach(fetched -> SliceRecords.close(fetched.data().records()));
-    }
-
     private void respond(FetchContext.Selection selection) {
         FetchResponseData response = FetchAnswer.of(selection);
-        List<Fetched> elsewhere = selection.answered().stream()
-                .filter(FetchCall::isElsewhere)
-                .filter(fetched -> named.containsKey(fetched.wanted()))
-                .toList();
+        List<Fetched> elsewhere = new ArrayList<>();
+        for (Fetched fetched : selection.answered()) {
+            if (isElsewhere(fetched) && named.containsKey(fetched.wanted())) {
+                elsewhere.add(fetched);
+            }
+        }
         if (elsewhere.isEmpty() || call.version() < LEADER_SINCE) {
             complete(response);
             return;

@@ -50,7 +50,12 @@ sealed interface FetchContext {
      *
      * @param epoch the session's when it was asked
      */
-    record Incremental(List<FetchWanted> wanted, FetchSession session, int epoch) implements Readable {
+    record Incremental(FetchSession session, int epoch) implements Readable {
+        @Override
+        public List<FetchWanted> wanted() {
+            return session.all();
+        }
+
         @Override
         public Selection select(List<Fetched> fetched) {
             return session.select(fetched, epoch);

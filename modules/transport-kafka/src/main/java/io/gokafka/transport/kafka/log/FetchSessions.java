@@ -18,7 +18,7 @@ import org.apache.kafka.common.requests.FetchMetadata;
  * <p>Safe for use by several threads.
  */
 final class FetchSessions {
-    /** A partition takes some 150 bytes, beside its topic's name. */
+    /** A partition takes some 150 bytes beside its topic's name, and some 450 more while its client is connected. */
     private static final int MOST_PARTITIONS = 200_000;
 
     private static final long UNUSED_NANOS = Duration.ofMinutes(2).toNanos();
@@ -75,6 +75,11 @@ final class FetchSessions {
         return context;
     }
 
+    /** The session's client has closed its connection, and may never return. */
+    void closeWatch(int id) {
+        find(id).ifPresent(FetchSession::closeWatch);
+    }
+
     private synchronized Optional<FetchSession> find(int id) {
         return Optional.ofNullable(byId.get(id)).map(Entry::session);
     }
@@ -103,7 +108,7 @@ final class FetchSessions {
             return FetchContext.NO_SESSION;
         }
         int id = unusedId();
-        FetchSession session = new FetchSession(id, byIds, told);
+        FetchSession session = new FetchSession(id, byIds, told, nanos);
         byId.put(id, new Entry(session, nanos.getAsLong(), session.size()));
         partitions += session.size();
         return id;
@@ -133,6 +138,7 @@ final class FetchSessions {
         Entry removed = byId.remove(id);
         if (removed != null) {
             partitions -= removed.partitions();
+            removed.session().close();
         }
     }
 

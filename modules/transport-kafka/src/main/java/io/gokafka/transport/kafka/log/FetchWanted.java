@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.log;
 
+import io.gokafka.api.request.Fetch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,11 @@ record FetchWanted(FetchKey key, long offset, int maxBytes, int leaderEpoch) {
             }
         }
         return List.copyOf(wanted.values());
+    }
+
+    /** The same as the broker takes it. */
+    Fetch.Partition of(String topic) {
+        return new Fetch.Partition(topic, key.partition(), offset, maxBytes, leaderEpoch);
     }
 
     /** What a client does not want any more. */

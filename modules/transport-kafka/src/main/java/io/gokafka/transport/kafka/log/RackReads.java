@@ -29,6 +29,10 @@ final class RackReads {
         }
     }
 
+    static boolean redirects(ReadAdvice advice) {
+        return advice instanceof ReadAdvice.NotHere || advice instanceof ReadAdvice.Follower;
+    }
+
     boolean readsFollower() {
         return readsFollower;
     }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Puts encoded answers on a connection: several small ones with one system call, slices straight from where they are.
+ * Puts encoded answers on a connection: several small ones with one system call, large slices straight from where they are.
  *
  * <p>For one thread at a time. The channel blocks.
  */
@@ -20,7 +20,7 @@ final class AnswerSender {
     /** One transfer sends no more, so that progress is seen. */
     private static final int TRANSFER = 1 << 20;
 
-    /** What is copied while the socket is full. */
+    /** What is copied while the socket is full. A smaller slice is always copied: that costs less than a packet of its own. */
     private static final int COPY = 16 << 10;
 
     private final GatheringByteChannel channel;
@@ -34,7 +34,7 @@ final class AnswerSender {
         this.progress = progress;
     }
 
-    /** Sends an answer, or holds it back until {@link #flush}; what it has in slices is sent when this returns. */
+    /** Sends an answer, or holds it back until {@link #flush}; its slices are not needed once this method returns. */
     void send(EncodedAnswer answer) throws IOException {
         if (zerosAhead > 0 && answer.bytes().getShort(0) != 0) {
             throw new IOException("an answer is longer than the beginning of its size has said");
@@ -43,14 +43,25 @@ final class AnswerSender {
         zerosAhead = 0;
         for (EncodedAnswer.Insert insert : answer.inserts()) {
             hold(answer.bytes().slice(from, insert.position() - from));
-            flush();
-            transfer(insert.slice());
+            send(insert.slice());
             from = insert.position();
         }
         hold(answer.bytes().slice(from, answer.bytes().limit() - from));
         if (heldBytes >= ENOUGH) {
             flush();
         }
+    }
+
+    private void send(LogSlice slice) throws IOException {
+        if (slice.size() > COPY) {
+            flush();
+            transfer(slice);
+            return;
+        }
+        if (heldBytes >= ENOUGH) {
+            flush();
+        }
+        hold(slice.toBuffer());
     }
 
     /** Sends the next byte of the size of the next answer, which must be shorter than 64 KiB; at most twice for an answer. */

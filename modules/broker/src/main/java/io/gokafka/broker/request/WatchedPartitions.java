@@ -1,0 +1,120 @@
+package io.gokafka.broker.request;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.Isolation;
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.transport.FetchWatch;
+import io.gokafka.broker.partition.FetchWait;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.PartitionReader;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Decides when a fetch has waited long enough. A partition that is read to its end costs nothing until the partition changes.
+ *
+ * <p>Threading: for one thread at a time.
+ */
+final class WatchedPartitions implements FetchWatch {
+    /** No fetch waits longer; the client asks again. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
+    /** As many bytes as end any wait. */
+    private static final long ENOUGH = Integer.MAX_VALUE;
+
+    private final TopicLookup lookup;
+    private final Failures failures;
+    private final FetchWait<TopicPartition> wait = new FetchWait<>();
+    private final Map<TopicPartition, Fetch.Partition> wanted = new HashMap<>();
+    /** The partitions that are not known to be read to their end. */
+    private final Set<TopicPartition> unread = new LinkedHashSet<>();
+
+    WatchedPartitions(TopicLookup lookup, Failures failures) {
+        this.lookup = lookup;
+        this.failures = failures;
+    }
+
+    @Override
+    public Set<TopicPartition> await(Fetch changes) throws InterruptedException {
+        Duration patience = changes.maxWait().compareTo(LONGEST_WAIT) < 0 ? changes.maxWait() : LONGEST_WAIT;
+        long deadline = System.nanoTime() + patience.toNanos();
+        Set<TopicPartition> changed = new HashSet<>();
+        for (Fetch.Partition partition : changes.partitions()) {
+            TopicPartition name = new TopicPartition(partition.topic(), partition.partition());
+            // Of a partition that a request names twice, the lower offset has records first.
+            boolean isFirst = changed.add(name);
+            wanted.merge(name, partition, (old, now) -> isFirst || now.offset() < old.offset() ? now : old);
+            unread.add(name);
+        }
+        long missing;
+        do {
+            wait.forEachChanged(unread::add);
+            changed.addAll(unread);
+            missing = missingBytes(changes);
+        } while (missing > 0 && wait.await(missing, deadline));
+        wait.forEachChanged(changed::add);
+        return changed;
+    }
+
+    private long missingBytes(Fetch request) {
+        long missing = Math.min(request.minBytes(), Math.min(request.maxBytes(), FetchHandler.MOST_BYTES));
+        for (Iterator<TopicPartition> each = unread.iterator(); each.hasNext(); ) {
+            TopicPartition name = each.next();
+            Fetch.Partition from = Objects.requireNonNull(wanted.get(name));
+            try {
+                HostedPartition partition = lookup.partition(name.topic(), name.partition());
+                FetchWait.Mark mark = wait.watch(name, partition, from.offset(), request.isolation());
+                failures.checkServes(partition.replica(), from, request.anyReplica());
+                if (partition.reader().seemsOutOfRange(from.offset())) {
+                    missing = 0;
+                } else if (from.offset() >= mark.highWatermark()) {
+                    each.remove();
+                } else if (missing > 0) {
+                    missing -= bytes(partition.reader(), from, request.isolation(), mark, missing);
+                }
+            } catch (RuntimeException e) {
+                missing = 0; // the client must know at once, and the fetch itself tells what is wrong
+            }
+        }
+        return missing;
+    }
+
+    /**
+     * How many bytes a partition adds to the answer. Batches without records, which compaction may have left at the end, do not count: clients
+     * that go on from records only would ask for them again without a pause.
+     */
+    private static long bytes(
+            PartitionReader reader, Fetch.Partition from, Isolation isolation, FetchWait.Mark mark, long missing) {
+        if (!reader.hasRecordFrom(from.offset(), isolation)) {
+            return 0;
+        }
+        if (missing == 1) {
+            return ENOUGH;
+        }
+        try (LogSlice read = reader.read(from.offset(), from.maxBytes(), isolation)) {
+            // A read ends before an entry of the log's own. Waiting would not make that read longer.
+            boolean endsEarly = read.size() < missing
+                    && reader.hasMoreThan(from.offset(), mark.end(), read.size(), from.maxBytes());
+            return endsEarly ? ENOUGH : read.size();
+        }
+    }
+
+    @Override
+    public void forget(TopicPartition partition) {
+        wanted.remove(partition);
+        unread.remove(partition);
+        wait.forget(partition);
+    }
+
+    @Override
+    public void close() {
+        wait.close();
+    }
+}

@@ -1,0 +1,82 @@
+package io.gokafka.transport.kafka.log;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.transport.FetchWatch;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Keeps the broker's {@link FetchWatch} in step with a fetch session.
+ *
+ * <p>For one thread at a time.
+ */
+final class SessionWatch implements AutoCloseable {
+    private final FetchWatch watch;
+    private final Map<FetchKey, TopicPartition> names = new HashMap<>();
+    private final Map<TopicPartition, FetchKey> keys = new HashMap<>();
+    /** The changes that the broker's watch does not know yet. */
+    private final Map<FetchKey, FetchWanted> changes = new LinkedHashMap<>();
+
+    SessionWatch(FetchWatch watch, List<FetchWanted> all) {
+        this.watch = watch;
+        note(all, List.of());
+    }
+
+    void note(List<FetchWanted> changed, List<FetchKey> forgotten) {
+        changed.forEach(wanted -> changes.put(wanted.key(), wanted));
+        for (FetchKey key : forgotten) {
+            changes.remove(key);
+            TopicPartition name = names.remove(key);
+            if (name != null) {
+                keys.remove(name);
+                watch.forget(name);
+            }
+        }
+    }
+
+    /**
+     * Takes the changes for the next {@link #await}.
+     *
+     * @param readable the topic's name, if the topic exists and the client may read the partition here
+     * @return empty when a partition cannot be watched; this watch must be closed then
+     */
+    Optional<List<Fetch.Partition>> takeChanges(Function<FetchKey, Optional<String>> readable) {
+        List<Fetch.Partition> partitions = new ArrayList<>(changes.size());
+        for (FetchWanted wanted : changes.values()) {
+            FetchKey key = wanted.key();
+            TopicPartition name = names.get(key);
+            if (name == null) {
+                name = readable.apply(key)
+                        .map(topic -> new TopicPartition(topic, key.partition()))
+                        .orElse(null);
+                // Two ids have one name when a topic was created again.
+                if (name == null || keys.putIfAbsent(name, key) != null) {
+                    return Optional.empty();
+                }
+                names.put(key, name);
+            }
+            partitions.add(wanted.of(name.topic()));
+        }
+        changes.clear();
+        return Optional.of(partitions);
+    }
+
+    /** See {@link FetchWatch#await}. */
+    List<FetchKey> await(Fetch fetch) throws InterruptedException {
+        List<FetchKey> changed = new ArrayList<>();
+        watch.await(fetch).forEach(name -> changed.add(Objects.requireNonNull(keys.get(name))));
+        return changed;
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+    }
+}
