@@ -59,6 +59,7 @@ public final class BrokerProcess {
             BrokerLog.writeJson();
         }
         IdleCollections.start();
+        HeapHeadroom.start();
         dataDirectory(config).ifPresent(data -> {
             NewBroker.check(config, source, data);
             log.log(System.Logger.Level.INFO, "configuration: {0}; data: {1}", source, data);

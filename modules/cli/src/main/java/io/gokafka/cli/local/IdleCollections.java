@@ -28,13 +28,18 @@ final class IdleCollections {
         return LAUNCHERS_MILLIS * Math.max(1, oldBytes / BYTES_AN_INTERVAL);
     }
 
+    /** Empty with another collector than G1. */
+    static Optional<MemoryPoolMXBean> oldGeneration() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getName().equals("G1 Old Gen"))
+                .findFirst();
+    }
+
     private static void watch() {
         try {
             Thread.sleep(LAUNCHERS_MILLIS); // first, so that the start pays nothing for it
             HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-            Optional<MemoryPoolMXBean> old = ManagementFactory.getMemoryPoolMXBeans().stream()
-                    .filter(pool -> pool.getName().equals("G1 Old Gen"))
-                    .findFirst();
+            Optional<MemoryPoolMXBean> old = oldGeneration();
             String set = Long.toString(LAUNCHERS_MILLIS);
             while (old.isPresent() && options.getVMOption(OPTION).getValue().equals(set)) {
                 set = Long.toString(intervalFor(old.get().getUsage().getUsed()));
