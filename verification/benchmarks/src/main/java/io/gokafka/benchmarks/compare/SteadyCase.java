@@ -3,6 +3,7 @@ package io.gokafka.benchmarks.compare;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
@@ -18,6 +19,8 @@ record SteadyCase(int rate, int partitions) implements Case {
     private static final int WARM_UP_SECONDS = 20;
     private static final int SETTLE_SECONDS = 5;
     private static final int SECONDS = 30;
+    private static final Duration BURST = Duration.ofSeconds(5);
+    private static final int AFTER_BURST_SECONDS = 8;
 
     @Override
     public String title() {
@@ -51,7 +54,18 @@ record SteadyCase(int rate, int partitions) implements Case {
                 round.add(title() + ": disk writes for a record", written.writes() / (double) records);
                 round.add(title() + ": kB on disk for a record", written.bytes() / 1e3 / records);
             });
+            if (rate >= WARM_UP_RATE) {
+                measureBurst(round, load);
+            }
         }
         round.delete(topic);
+    }
+
+    /** The records of some seconds come at once, and the rate goes on. Brokers that stay behind show it in the last second. */
+    private void measureBurst(Round round, SteadyLoad load) throws IOException, InterruptedException {
+        double[] millis = load.run(rate, rate * (BURST.toSecondsPart() + AFTER_BURST_SECONDS), BURST);
+        double[] last = Arrays.copyOfRange(millis, millis.length - rate, millis.length);
+        Arrays.sort(last);
+        round.add(title() + ": p50 " + AFTER_BURST_SECONDS + " s after a burst, ms", last[rate / 2]);
     }
 }

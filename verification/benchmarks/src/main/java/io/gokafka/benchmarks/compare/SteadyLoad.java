@@ -57,7 +57,18 @@ final class SteadyLoad implements AutoCloseable {
      * @return the records' latencies in milliseconds, sorted
      */
     double[] run(int rate, int records) throws IOException, InterruptedException {
-        Thread sender = Thread.ofPlatform().name("steady-producer").start(() -> send(rate, records));
+        double[] millis = run(rate, records, Duration.ZERO);
+        Arrays.sort(millis);
+        return millis;
+    }
+
+    /**
+     * The same for a producer that starts late, and so begins with a burst.
+     *
+     * @return the records' latencies in milliseconds, in the order of their arrival
+     */
+    double[] run(int rate, int records, Duration late) throws IOException, InterruptedException {
+        Thread sender = Thread.ofPlatform().name("steady-producer").start(() -> send(rate, records, late));
         try {
             return read(records);
         } finally {
@@ -66,8 +77,8 @@ final class SteadyLoad implements AutoCloseable {
         }
     }
 
-    private void send(int rate, int records) {
-        long start = System.nanoTime();
+    private void send(int rate, int records, Duration late) {
+        long start = System.nanoTime() - late.toNanos();
         try {
             for (int i = 0; i < records; i++) {
                 long due = start + i * 1_000_000_000L / rate;
@@ -103,7 +114,6 @@ final class SteadyLoad implements AutoCloseable {
                 throw new IOException("no record has arrived for " + STALL.toSeconds() + " s");
             }
         }
-        Arrays.sort(millis);
         return millis;
     }
 
