@@ -54,8 +54,8 @@ final class GroupProgressTest {
 
     @Test
     void pausedAndDeadRecordsNeedNoMember() {
-        ShareState state = state(
-                1, 2, new Range(0, 0, Stage.AVAILABLE, 1, Long.MAX_VALUE), new Range(1, 1, Stage.REJECTED, 1, 0));
+        ShareState state =
+                state(1, 2, new Range(0, 0, Stage.AVAILABLE, 1, Long.MAX_VALUE), new Range(1, 1, Stage.REJECTED, 1, 0));
         assertFalse(isStalled(0, state, 2, 0));
         assertFalse(isStalled(60, state, 2, 0));
     }
