@@ -174,10 +174,9 @@ final class Operations {
 
     private static Operation sync(Replica now) {
         if (now.lastIndex() % 2 == 0) {
-            return on(
-                    "shared sync up to " + now.lastIndex(),
-                    now.synced(),
-                    store -> SharedSyncs.begin(store.log()).getAsLong());
+            return on("shared sync up to " + now.lastIndex(), now.synced(), store -> {
+                var _ = SharedSyncs.begin(store.log()).getAsLong();
+            });
         }
         return on(
                 "sync up to " + now.lastIndex(),
