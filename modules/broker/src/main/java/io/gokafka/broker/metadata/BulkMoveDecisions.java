@@ -112,6 +112,11 @@ final class BulkMoveDecisions {
                                 + " brokers are left for it: name or start more"
                                 + " brokers, or first lower the replication factor by 'gokafka topics alter'; nothing was changed");
             }
+            Placement now = topic.placements().get(p);
+            if (!now.isMoving() && request.from().map(now.replicas()::contains).orElse(true)) {
+                // A move sets the factor, so a replica that the partition still waits for would be given up.
+                var _ = layout.grow(p, now.factor());
+            }
         }
         layout.evenOut(isWhole);
         layout.chooseLeaders(isWhole);

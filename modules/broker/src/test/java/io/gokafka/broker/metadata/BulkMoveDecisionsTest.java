@@ -185,6 +185,15 @@ final class BulkMoveDecisionsTest {
     }
 
     @Test
+    void aMovedTopicGetsTheReplicaThatItHasWaitedFor() {
+        given("ab", new ClusterRecord.ReplicasMoved(uuid(1), 0, brokers("ab"), 3, List.of()));
+        moveTopic("bcd");
+        endMoves();
+        assertEquals("{b=1, c=1, d=1}", replicaCounts());
+        assertEquals(3, topic().replicationFactor());
+    }
+
+    @Test
     void unevenFactorsAreToldUntilTheyAreMended() {
         given("a a");
         made(ReassignmentDecisions.reassign(state, new ReassignPartition("t", 0, Optional.of(brokers("ab")))));
