@@ -118,12 +118,10 @@ final class SpareFollowers {
     /** Whether the replicas that are preferred to a follower are a majority. A leader with a slow disk is not among them. */
     private boolean isSpare(Progress follower) {
         List<BrokerId> voters = context.logState().voters();
-        int before =
-                voters.contains(context.self()) && times.prefers(context.self(), follower.replica(), context.self())
-                        ? 1
-                        : 0;
+        BrokerId self = context.self();
+        int before = voters.contains(self) && times.prefers(self, follower.replica(), self) ? 1 : 0;
         for (Progress other : followers) {
-            if (times.prefers(other.replica(), follower.replica(), context.self()) && counts(other) && keepsUp(other)) {
+            if (times.prefers(other.replica(), follower.replica(), self) && counts(other) && keepsUp(other)) {
                 before++;
             }
         }

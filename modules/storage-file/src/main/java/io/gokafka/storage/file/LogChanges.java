@@ -7,6 +7,7 @@ import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.VoteStore;
 import io.gokafka.api.storage.support.RollRule;
+import io.gokafka.harness.history.FinalLog.Entry;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -172,6 +173,9 @@ final class LogChanges {
 
     private Optional<BegunSync> addTailToJournal() throws IOException {
         LogView view = state.view();
+        if (view.bounds().durableIndex() >= view.bounds().lastIndex()) {
+            return Optional.empty();
+        }
         journaled = true;
         Optional<Journal.Entry> added =
                 context.shared().journal().add(context.id(), this, view.active(), synced.in(view), view.activeSize());
