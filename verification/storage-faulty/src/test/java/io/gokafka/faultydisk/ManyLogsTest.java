@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ManyLogsTest {
     private static final int LOGS = 20;
 
+    /** These tests are about the syncs of a log's own files. */
+    private static final Settings NO_JOURNAL = new Settings(Map.of("storage.file.journal", "0"));
+
     @TempDir(factory = MemoryFolders.class)
     Path data;
 
@@ -36,7 +40,7 @@ class ManyLogsTest {
     /** Never closed, as processes that are killed close nothing. */
     private Storage open() throws IOException {
         FaultyDisk disk = FaultyDisk.open(data, new UnsyncedDisk(syncs::incrementAndGet), FaultyDisk.Options.NONE);
-        return new FileStorageProvider().open(new StorageContext(disk.root(), Settings.defaults(), Clock.systemUTC()));
+        return new FileStorageProvider().open(new StorageContext(disk.root(), NO_JOURNAL, Clock.systemUTC()));
     }
 
     /** How many syncs a start with all logs takes. */

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -37,6 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 class RestartTest {
     private static final LogId LOG = new LogId("topic-0");
     private static final int MORE_STEPS_THAN_A_CHANGE_TAKES = 60;
+
+    /** These tests are about the syncs of a log's own files. */
+    private static final Settings NO_JOURNAL = new Settings(Map.of("storage.file.journal", "0"));
 
     @TempDir(factory = MemoryFolders.class)
     Path root;
@@ -57,7 +61,7 @@ class RestartTest {
                 .withSteps(killer);
         try {
             Path root = FaultyDisk.open(data, real, options).root();
-            return new FileStorageProvider().open(new StorageContext(root, Settings.defaults(), Clock.systemUTC()));
+            return new FileStorageProvider().open(new StorageContext(root, NO_JOURNAL, Clock.systemUTC()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -7,7 +7,6 @@ import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.VoteStore;
 import io.gokafka.api.storage.support.RollRule;
-import io.gokafka.harness.history.FinalLog.Entry;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;

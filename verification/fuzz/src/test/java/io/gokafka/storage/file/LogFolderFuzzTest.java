@@ -53,9 +53,10 @@ class LogFolderFuzzTest {
     @TempDir
     Path root;
 
-    /** An index has an entry for each batch. */
+    /** An index has an entry for each batch. A journal would repair the mutated segment. */
     private StorageContext context() {
-        return new StorageContext(root, new Settings(Map.of("storage.file.index-interval", "64")), CLOCK);
+        return new StorageContext(
+                root, new Settings(Map.of("storage.file.index-interval", "64", "storage.file.journal", "0")), CLOCK);
     }
 
     @ParameterizedTest
