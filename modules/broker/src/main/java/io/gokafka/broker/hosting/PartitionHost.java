@@ -218,7 +218,7 @@ public final class PartitionHost implements AutoCloseable {
         HostedPartition partition = hosted.find(key).orElse(null);
         if (topic == null) {
             troubles.forget(key);
-            return partition == null || remove(key, partition);
+            return partition == null || remove(key, partition, () -> false);
         }
         List<BrokerId> replicas = topic.replicas(key.partition());
         if (partition == null) {
@@ -228,8 +228,11 @@ public final class PartitionHost implements AutoCloseable {
         if (image.leaders().containsKey(key)) {
             partition.replica().begun();
         }
+        long term = partition.replica().role().term();
         if (!replicas.contains(self) && metadata.isOfThisLife() && GroupTies.areCut(partition.replica())) {
-            return remove(key, partition);
+            // Until the replica is closed, a move back can make it a voter again. Voters change only with the term.
+            BooleanSupplier mayVote = () -> partition.replica().role().term() != term;
+            return !mayVote.getAsBoolean() && remove(key, partition, mayVote);
         }
         Optional<Throwable> fault = partition.replica().fault();
         if (fault.isPresent()) {
@@ -352,12 +355,16 @@ public final class PartitionHost implements AutoCloseable {
         }
     }
 
-    private boolean remove(PartitionKey key, HostedPartition partition) {
+    /** @param mayVote is asked once the replica is closed. The log of a possible voter stays, and is looked at again */
+    private boolean remove(PartitionKey key, HostedPartition partition, BooleanSupplier mayVote) {
         troubles.forget(key);
         hosted.remove(key);
         configured.remove(key);
         LogId log = partition.replica().id();
-        jobs.add(key, log, false, () -> delete(partition), failure -> {
+        jobs.add(key, log, false, () -> delete(partition, mayVote), failure -> {
+            if (mayVote.getAsBoolean()) {
+                ties.closed(log);
+            }
             failure.ifPresent(e -> {
                 LOG.log(Level.WARNING, "the log of " + partition.name() + " is not deleted yet: " + e.getMessage(), e);
                 ties.closed(log);
@@ -367,8 +374,11 @@ public final class PartitionHost implements AutoCloseable {
         return true;
     }
 
-    private void delete(HostedPartition partition) {
+    private void delete(HostedPartition partition, BooleanSupplier mayVote) {
         PartitionOpening.closeFailed(partition); // it may have failed for want of the space that this gives back
+        if (mayVote.getAsBoolean()) {
+            return;
+        }
         synchronized (deletion) {
             storage.delete(partition.replica().id());
         }

@@ -52,6 +52,7 @@ public final class FakeGroup implements ReplicaGroup {
     private long commitIndex;
     private long highWatermark;
     private boolean closed;
+    private Runnable beforeClose = () -> {};
 
     FakeGroup(BrokerId self, GroupSpec spec, ReplicaStore store, ReplicaListener listener) {
         this.self = self;
@@ -365,8 +366,14 @@ public final class FakeGroup implements ReplicaGroup {
         log().dropPrefix(firstIndex);
     }
 
+    /** Sets what happens in the last moment before the replica is closed. */
+    public synchronized void beforeClose(Runnable event) {
+        beforeClose = event;
+    }
+
     @Override
     public synchronized void close() {
+        beforeClose.run();
         closed = true;
         abandon("the replica was closed before the commit");
     }

@@ -15,6 +15,7 @@ import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
@@ -106,6 +107,23 @@ final class PartitionHostTest extends HostFixture {
         world.host().wake();
         Await.until("it is let go", () -> now.find("orders", 0).isEmpty());
         Await.until("and deleted", () -> !uncheckedNames().contains(log.value()));
+    }
+
+    @Test
+    void aReplicaThatBecomesAVoterAgainWhileItIsRemovedKeepsItsLog() {
+        createReplicated("orders");
+        FakeGroup group = world.group("orders", 0);
+        Replica first = replica("orders");
+        group.beforeClose(() -> group.follow(Optional.of(OTHER)));
+        group.learn(OTHER);
+        moveToOther("orders");
+        Await.until("its stored log is opened again", () -> {
+            world.host().wake();
+            return world.hosted
+                    .find("orders", 0)
+                    .filter(now -> !now.replica().equals(first))
+                    .isPresent();
+        });
     }
 
     @Test
