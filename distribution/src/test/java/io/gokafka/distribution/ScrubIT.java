@@ -106,6 +106,9 @@ class ScrubIT {
             awaitVoting(cluster, client, damaged, cluster.node(1));
 
             damaged.kill();
+            damaged.start(); // a start empties the journal, whose replay would undo the damage
+            cluster.awaitReady(damaged);
+            damaged.kill();
             flipInMetadata(damaged);
             int again = damaged.logText().length();
             damaged.start();
