@@ -83,7 +83,7 @@ final class Comparison {
                         "round " + round + " of " + options.rounds() + ": " + contender.title() + ", " + next.title();
                 progress.accept(what);
                 try {
-                    if (!warm && needsWarmUp(next)) {
+                    if (!warm && !(next instanceof LifeCase || next instanceof QueueCase)) {
                         warmUp(turn);
                         warm = true;
                     }
@@ -96,11 +96,6 @@ final class Comparison {
         } finally {
             Directories.delete(directory);
         }
-    }
-
-    /** The steady cases and the queues warm the brokers up with their own load. */
-    private static boolean needsWarmUp(Case next) {
-        return !(next instanceof LifeCase || next instanceof QueueCase || next instanceof SteadyCase);
     }
 
     /** Brokers that are young are slow, some more than others; nothing of this is counted. */
