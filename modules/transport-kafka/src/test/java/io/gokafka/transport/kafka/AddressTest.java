@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -14,6 +15,7 @@ import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.api.transport.TransportException;
 import io.gokafka.tck.transport.ScriptedBroker;
+import java.net.ServerSocket;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +52,20 @@ class AddressTest {
             assertTrue(String.valueOf(message).contains("choose another port with kafka-addr"), message);
         } finally {
             one.close();
+        }
+    }
+
+    @Test
+    void addressIsFreeWhenTheTransportIsClosed() {
+        for (int i = 0; i < 200; i++) {
+            Transport transport = start(Map.of("kafka-addr", "127.0.0.1:0"));
+            HostPort address = transport.boundAddress();
+            transport.close();
+            assertDoesNotThrow(() -> {
+                try (ServerSocket next = new ServerSocket()) {
+                    next.bind(address.toSocketAddress());
+                }
+            });
         }
     }
 

@@ -31,11 +31,7 @@ public final class PeerCalls {
         try (PeerListener listener = new PeerListener(security)) {
             listener.setReuseAddress(true);
             listener.bind(new InetSocketAddress(InetAddress.getByName(bind.host()), bind.port()));
-            try {
-                return awaitBroker(listener, atMost);
-            } finally {
-                listener.releaseAddress();
-            }
+            return awaitBroker(listener, atMost);
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "cannot listen on {0}: {1}", bind, e.getMessage());
             return false;

@@ -59,7 +59,7 @@ final class PeerListener extends TlsSocket.Server {
     private final Security security;
     private final PortGuard guard;
     private final BlockingQueue<TlsSocket> admitted = new LinkedBlockingQueue<>(MOST_ENTERING);
-    private final CompletableFuture<Void> acceptingEnded = new CompletableFuture<>();
+    private volatile CompletableFuture<?> acceptingEnded = CompletableFuture.completedFuture(true);
     private volatile boolean hadConnection;
 
     PeerListener(Security security) throws IOException {
@@ -76,13 +76,16 @@ final class PeerListener extends TlsSocket.Server {
     @Override
     public void bind(SocketAddress address, int backlog) throws IOException {
         super.bind(address, Math.max(backlog, BACKLOG));
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
         Thread.ofPlatform().daemon().name("peer-accept").start(() -> {
             try {
                 acceptAll();
             } finally {
-                acceptingEnded.complete(null);
+                ended.complete(true);
             }
         });
+        acceptingEnded = ended;
         Thread.ofVirtual().name("peer-sweep").start(this::sweep);
     }
 
@@ -161,15 +164,11 @@ final class PeerListener extends TlsSocket.Server {
         return hadConnection && security.tls().isPresent();
     }
 
-    /** Closes a listener that is bound. The system keeps the address until the accepting thread has noticed, so this waits for that. */
-    void releaseAddress() throws IOException {
-        close();
-        acceptingEnded.join();
-    }
-
+    /** Returns when the address is free. The system keeps the address until the accepting thread has noticed the close. */
     @Override
     public void close() throws IOException {
         super.close();
+        acceptingEnded.join();
         guard.closeStrangers();
         admitted.forEach(Util::close);
     }

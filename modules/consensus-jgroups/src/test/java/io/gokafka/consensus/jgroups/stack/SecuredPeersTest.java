@@ -19,6 +19,7 @@ import io.gokafka.consensus.jgroups.JGroupsSettings;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.TestCluster;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -133,6 +134,20 @@ class SecuredPeersTest {
             stranger.getOutputStream().write(new byte[] {Tls.FIRST_BYTE, 3, 3, 0x3f, 0});
             Await.until("the connection is closed", () -> !takesAByte(stranger));
             assertTrue(nanos.get() >= 2 * PeerListener.LOGIN_TIME.toNanos(), "it was not the deadline");
+        }
+    }
+
+    @Test
+    void addressIsFreeWhenItsListenerIsClosed() throws Exception {
+        for (int i = 0; i < 200; i++) {
+            try (PeerListener listener = new PeerListener(Security.OFF)) {
+                listener.bind(first.toSocketAddress(), 1);
+                try (Socket caller = new Socket(first.host(), first.port())) {
+                    caller.getOutputStream().write('b');
+                    listener.accept().close(); // the accepting thread waits in the system again
+                }
+            }
+            assertThrows(ConnectException.class, () -> new Socket(first.host(), first.port()).close());
         }
     }
 

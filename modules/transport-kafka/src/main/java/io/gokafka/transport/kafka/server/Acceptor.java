@@ -8,6 +8,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
@@ -22,6 +24,7 @@ final class Acceptor {
     private final Entrance entrance;
     private final List<ServerSocketChannel> servers;
     private final HostPort bound;
+    private final List<CompletableFuture<Void>> accepting = new CopyOnWriteArrayList<>();
 
     /** Binds the address. Connections wait until {@link #start}. */
     Acceptor(Listener listener, Entrance entrance) {
@@ -36,7 +39,16 @@ final class Acceptor {
     /** The thread is a platform thread: in a flood of connections it never waits, and would keep a carrier from Raft. */
     void start(Connections connections) {
         for (ServerSocketChannel server : servers) {
-            Thread.ofPlatform().daemon().name(listener.endpoint() + "-accept").start(() -> accept(server, connections));
+            Thread.Builder thread = Thread.ofPlatform().daemon().name(listener.endpoint() + "-accept");
+            CompletableFuture<Void> ended = new CompletableFuture<>();
+            thread.start(() -> {
+                try {
+                    accept(server, connections);
+                } finally {
+                    ended.complete(null);
+                }
+            });
+            accepting.add(ended);
         }
     }
 
@@ -82,9 +94,11 @@ final class Acceptor {
                 .orElse(bound);
     }
 
-    /** Releases the address, which ends the threads. Accepted connections stay. */
+    /** Returns when the address is free. Accepted connections stay. */
     void close() {
         servers.forEach(this::close);
+        // The system keeps the address until the accepting thread has noticed the close.
+        accepting.forEach(CompletableFuture::join);
     }
 
     private void close(ServerSocketChannel server) {
