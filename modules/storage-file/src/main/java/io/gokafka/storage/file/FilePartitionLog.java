@@ -17,6 +17,7 @@ import java.util.Optional;
 /** A log in segment files: hands each call to the part that does it. */
 final class FilePartitionLog implements PartitionLog {
     private final LogState state;
+    private final LogSyncs syncs;
     private final LogChanges changes;
     private final LogAppender appender;
     private final LogTrimmer trimmer;
@@ -25,14 +26,15 @@ final class FilePartitionLog implements PartitionLog {
 
     private FilePartitionLog(LogContext context, LogState state, boolean isNew) {
         this.state = state;
-        this.changes = new LogChanges(
+        this.syncs = new LogSyncs(
                 context,
                 state,
                 new FileVoteStore(
                         context.directory(), context.notes(), context.shared().bulk(), isNew));
+        this.changes = new LogChanges(context, state, syncs);
         this.reader = new LogReader(context, state);
         this.appender = new LogAppender(context, state, changes);
-        this.trimmer = new LogTrimmer(context, state, changes, reader);
+        this.trimmer = new LogTrimmer(context, state, changes, syncs, reader);
         this.rewriter = new LogRewriter(context, state, changes, reader);
     }
 
@@ -57,12 +59,12 @@ final class FilePartitionLog implements PartitionLog {
 
     @Override
     public long sync() {
-        return changes.sync();
+        return syncs.sync();
     }
 
     @Override
     public Optional<BegunSync> beginSharedSync() {
-        return changes.beginSharedSync();
+        return syncs.beginSharedSync();
     }
 
     @Override
@@ -151,7 +153,7 @@ final class FilePartitionLog implements PartitionLog {
 
     /** The votes are here, as the journal settles them together with the log. */
     VoteStore votes() {
-        return changes.votes();
+        return syncs.votes();
     }
 
     void close() {

@@ -47,7 +47,7 @@ final class Journal {
     /** The pieces that one write and one sync serve. The first thread that waits does both, once the group before is done. */
     private final class Group {
         private final JournalFrame frame = new JournalFrame(buffers.take().limit(frameSize));
-        private final Map<LogId, LogChanges> logs = new HashMap<>();
+        private final Map<LogId, LogSyncs> logs = new HashMap<>();
         /** Pieces that are still being filled, and one more while the group can be joined. */
         private final AtomicInteger missing = new AtomicInteger(1);
 
@@ -56,7 +56,7 @@ final class Journal {
         /** Whether the pieces are durable. */
         private final CompletableFuture<Boolean> done = new CompletableFuture<>();
 
-        void join(LogId id, LogChanges log) {
+        void join(LogId id, LogSyncs log) {
             logs.put(id, log);
             missing.incrementAndGet();
         }
@@ -109,10 +109,10 @@ final class Journal {
     /**
      * Adds to the next frame what a log's segment has between two positions, where batches begin and end. Does not wait for the disk.
      *
-     * @param log is asked to {@linkplain LogChanges#settle settle} the piece later
+     * @param log is asked to {@linkplain LogSyncs#settle settle} the piece later
      * @return empty when the piece is too large, or the journal has no room
      */
-    Optional<Entry> add(LogId id, LogChanges log, Segment segment, long from, long to) throws IOException {
+    Optional<Entry> add(LogId id, LogSyncs log, Segment segment, long from, long to) throws IOException {
         return to - from <= LARGEST_PIECE
                 ? add(id, log, frame -> frame.reserve(id, segment, from, to))
                 : Optional.empty();
@@ -124,7 +124,7 @@ final class Journal {
      * @param inSegment syncs the segment: when writing twice does not pay, and when the journal cannot take the piece
      * @return whether the piece is durable here, and not in the segment
      */
-    boolean sync(LogId id, LogChanges log, Segment segment, long from, long to, LogChanges.Change<?> inSegment)
+    boolean sync(LogId id, LogSyncs log, Segment segment, long from, long to, LogChanges.Change<?> inSegment)
             throws IOException {
         return hereOr(to - from <= LARGEST_LONE_PIECE, () -> add(id, log, segment, from, to), inSegment);
     }
@@ -136,7 +136,7 @@ final class Journal {
      * @return whether it is durable here, and not in the file
      */
     @SuppressWarnings("ThreadPriorityCheck") // a virtual thread that yields is queued behind the ready threads
-    boolean store(LogId id, LogChanges log, JournaledVote vote, Runnable inFile) throws IOException {
+    boolean store(LogId id, LogSyncs log, JournaledVote vote, Runnable inFile) throws IOException {
         LogChanges.Change<Optional<Entry>> here = () -> {
             Optional<Entry> entry = add(id, log, frame -> frame.add(id, vote));
             Thread.yield();
@@ -163,7 +163,7 @@ final class Journal {
         }
     }
 
-    private Optional<Entry> add(LogId id, LogChanges log, Function<JournalFrame, Optional<JournalFrame.Piece>> adding)
+    private Optional<Entry> add(LogId id, LogSyncs log, Function<JournalFrame, Optional<JournalFrame.Piece>> adding)
             throws IOException {
         if (frameSize == 0 || files.areFull()) {
             return Optional.empty();

@@ -29,10 +29,10 @@ final class JournalFile {
     private final Path path;
     private final long capacity;
     /** Logs that may have something durable here which their own files have not. */
-    private final Map<LogId, LogChanges> owed = new ConcurrentHashMap<>();
+    private final Map<LogId, LogSyncs> owed = new ConcurrentHashMap<>();
 
     /** The logs that no helper has begun to settle. */
-    private Queue<Map.Entry<LogId, LogChanges>> unsettled = new ConcurrentLinkedQueue<>();
+    private Queue<Map.Entry<LogId, LogSyncs>> unsettled = new ConcurrentLinkedQueue<>();
 
     private int helpersStarted;
     private int mostHelpers;
@@ -79,7 +79,7 @@ final class JournalFile {
     }
 
     /** Adds a frame, durably. */
-    void write(JournalFrame frame, Map<LogId, LogChanges> logs) throws IOException {
+    void write(JournalFrame frame, Map<LogId, LogSyncs> logs) throws IOException {
         FileChannel open = channel;
         if (open == null) {
             throw new IllegalStateException(path + " is not open");
@@ -123,14 +123,14 @@ final class JournalFile {
      * @param urgency from 0 to 1: how full the other file is
      */
     void hurry(Executor helpers, double urgency) {
-        Queue<Map.Entry<LogId, LogChanges>> left = unsettled;
+        Queue<Map.Entry<LogId, LogSyncs>> left = unsettled;
         for (; !left.isEmpty() && helpersStarted < Math.max(1, urgency * mostHelpers); helpersStarted++) {
             helpers.execute(() -> settle(left));
         }
     }
 
-    private void settle(Queue<Map.Entry<LogId, LogChanges>> left) {
-        for (Map.Entry<LogId, LogChanges> next = left.poll(); next != null; next = left.poll()) {
+    private void settle(Queue<Map.Entry<LogId, LogSyncs>> left) {
+        for (Map.Entry<LogId, LogSyncs> next = left.poll(); next != null; next = left.poll()) {
             if (next.getValue().settle()) {
                 owed.remove(next.getKey(), next.getValue());
             }
@@ -139,7 +139,7 @@ final class JournalFile {
 
     /** Whether something here is durable that the log itself cannot make so any more, as it has failed. */
     boolean owes(LogId id) {
-        LogChanges log = owed.get(id);
+        LogSyncs log = owed.get(id);
         return log != null && !log.settle();
     }
 

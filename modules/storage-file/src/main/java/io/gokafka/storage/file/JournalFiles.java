@@ -64,7 +64,7 @@ final class JournalFiles {
     }
 
     /** Writes a frame, with pieces of these logs, durably; or says that it did not. */
-    boolean write(JournalFrame frame, Map<LogId, LogChanges> logs) {
+    boolean write(JournalFrame frame, Map<LogId, LogSyncs> logs) {
         try {
             JournalFile file = fileFor(frame.size());
             if (file == null) {

@@ -1,5 +1,6 @@
 package io.gokafka.storage.file;
 
+import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.StorageException;
 import java.io.IOException;
@@ -76,6 +77,21 @@ final class LogState {
         }
         return new StorageException(
                 "log " + context.id() + " in " + context.directory() + " has failed: " + cause.getMessage(), cause);
+    }
+
+    /** Runs a change. An error of the disk makes the log fail. */
+    <T> T orFail(LogChanges.Change<T> change) {
+        checkChangeable();
+        try {
+            return change.run();
+        } catch (IOException e) {
+            throw fail(e);
+        } catch (CorruptLogException e) {
+            if (e.getCause() instanceof IOException unreadable) {
+                fail(unreadable); // in the middle of a change
+            }
+            throw e;
+        }
     }
 
     boolean hasFailed() {

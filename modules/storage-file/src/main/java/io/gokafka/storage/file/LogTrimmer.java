@@ -15,12 +15,14 @@ final class LogTrimmer {
     private final LogContext context;
     private final LogState state;
     private final LogChanges changes;
+    private final LogSyncs syncs;
     private final LogReader reader;
 
-    LogTrimmer(LogContext context, LogState state, LogChanges changes, LogReader reader) {
+    LogTrimmer(LogContext context, LogState state, LogChanges changes, LogSyncs syncs, LogReader reader) {
         this.context = context;
         this.state = state;
         this.changes = changes;
+        this.syncs = syncs;
         this.reader = reader;
     }
 
@@ -36,7 +38,7 @@ final class LogTrimmer {
     }
 
     private LogBounds truncate(long fromIndex) throws IOException {
-        changes.syncSegmentUpTo(fromIndex - 1);
+        syncs.syncSegmentUpTo(fromIndex - 1);
         LogView view = state.view();
         Place from = reader.place(view, fromIndex);
         Segment affected = view.segments().get(view.segmentOf(fromIndex));
@@ -65,7 +67,7 @@ final class LogTrimmer {
 
     private LogBounds drop(long firstIndex) throws IOException {
         // So that after a crash the log does not end before its start.
-        changes.syncSegmentUpTo(firstIndex - 1);
+        syncs.syncSegmentUpTo(firstIndex - 1);
         LogView view = state.view();
         LogView dropped = firstIndex > view.bounds().lastIndex()
                 ? empty(view.end(), view.bounds().lastTerm()).compactedTo(view.compactedIndex())

@@ -1,0 +1,239 @@
+package io.gokafka.storage.file;
+
+import io.gokafka.api.storage.BegunSync;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.Vote;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a log's entries and its vote durable, in the {@link Journal} or in the log's own files.
+ *
+ * <p>Safe for use by several threads.
+ */
+final class LogSyncs {
+    private static final System.Logger LOG = System.getLogger(LogChanges.class.getName());
+
+    /** Up to where a segment is durable. */
+    private record Synced(Segment segment, long position) {
+        static Synced upToNow(LogView view) {
+            return new Synced(view.active(), view.activeSize());
+        }
+
+        /** Where the sync of a view's last segment begins: one that is new was not synced at all. */
+        long in(LogView view) {
+            return view.active().serial() == segment.serial() ? position : 0;
+        }
+    }
+
+    private final LogContext context;
+    private final LogState state;
+    private final SyncedMark syncedMark;
+    private final JournaledVoteStore votes;
+    /** Fair, because a busy log holds this lock nearly all the time. */
+    private final ReentrantLock syncing = new ReentrantLock(true);
+    /** How much of which segment is durable, in the segment or in the journal. The lock guards this field and the next two. */
+    private Synced synced;
+    /** Whether some durable bytes may be in the journal alone. Is also read without the lock. */
+    private volatile boolean journaled;
+    /** The piece of the sync that was begun and has not ended. */
+    private Journal.@Nullable Entry begun;
+
+    LogSyncs(LogContext context, LogState state, FileVoteStore voteFile) {
+        this.votes = new JournaledVoteStore(voteFile, this::storeVote, this::voteNotSettled);
+        this.context = context;
+        this.state = state;
+        this.syncedMark = new SyncedMark(context.directory(), context.shared().files());
+        this.synced = Synced.upToNow(state.view());
+    }
+
+    JournaledVoteStore votes() {
+        return votes;
+    }
+
+    private void voteNotSettled(StorageException failure) {
+        boolean isNews = !state.hasFailed();
+        StorageException failed =
+                state.fail(failure.getCause() instanceof IOException cause ? cause : new IOException(failure));
+        if (isNews) {
+            logUnsettled(failed);
+        }
+    }
+
+    /** No caller waits for a background sync, so this method logs the failure. The next change of the log throws. */
+    private static void logUnsettled(StorageException failure) {
+        LOG.log(
+                System.Logger.Level.ERROR,
+                "a sync has failed, and the log takes no more changes; the journal keeps what was acknowledged: {0}",
+                failure.getMessage());
+    }
+
+    private boolean storeVote(Vote vote, Runnable inFile) {
+        state.checkNotFailed();
+        try {
+            JournaledVote journaled = new JournaledVote(state.view().active().serial(), vote);
+            return context.shared().journal().store(context.id(), this, journaled, inFile);
+        } catch (IOException e) {
+            throw new StorageException("cannot store the vote of log " + context.id(), e);
+        }
+    }
+
+    /** Runs an action with the lock of syncs, after the end of a begun sync. */
+    void exclusively(Runnable action) {
+        syncing.lock();
+        try {
+            dropBegun();
+            action.run();
+        } finally {
+            syncing.unlock();
+        }
+    }
+
+    /** Makes durable what was appended before; the syncs of several threads become one where they meet. */
+    long sync() {
+        state.checkChangeable();
+        long wanted = state.view().bounds().lastIndex();
+        syncing.lock();
+        try {
+            dropBegun();
+            long durable = state.view().bounds().durableIndex();
+            return durable >= wanted ? durable : state.orFail(this::syncTail);
+        } finally {
+            syncing.unlock();
+        }
+    }
+
+    /** See {@link io.gokafka.api.storage.PartitionLog#beginSharedSync}. */
+    Optional<BegunSync> beginSharedSync() {
+        if (!syncing.tryLock()) {
+            return Optional.empty();
+        }
+        try {
+            return begun == null ? state.orFail(this::addTailToJournal) : Optional.empty();
+        } finally {
+            syncing.unlock();
+        }
+    }
+
+    private Optional<BegunSync> addTailToJournal() throws IOException {
+        LogView view = state.view();
+        if (view.bounds().durableIndex() >= view.bounds().lastIndex()) {
+            return Optional.empty();
+        }
+        journaled = true;
+        Optional<Journal.Entry> added =
+                context.shared().journal().add(context.id(), this, view.active(), synced.in(view), view.activeSize());
+        begun = added.orElse(null);
+        return added.map(entry -> () -> endSharedSync(entry, view));
+    }
+
+    /** Waits only for the journal, because the caller has other logs to acknowledge. */
+    private OptionalLong endSharedSync(Journal.Entry entry, LogView view) {
+        if (!entry.await() || !syncing.tryLock()) {
+            return OptionalLong.empty();
+        }
+        try {
+            state.checkChangeable();
+            if (!entry.equals(begun)) {
+                return OptionalLong.empty();
+            }
+            begun = null;
+            long wanted = view.bounds().lastIndex();
+            if (state.view().bounds().durableIndex() < wanted) {
+                synced = Synced.upToNow(view);
+            }
+            return OptionalLong.of(state.raiseDurable(wanted));
+        } finally {
+            syncing.unlock();
+        }
+    }
+
+    /** Ends a begun sync without a result. The sync's piece must not reach the journal after a removal or a close. */
+    private void dropBegun() {
+        if (begun != null) {
+            var _ = begun.await();
+            begun = null;
+        }
+    }
+
+    /** Makes a small tail durable in the journal. A large tail, or one that the journal refuses, is synced in the segment. */
+    private long syncTail() throws IOException {
+        LogView view = state.view();
+        Segment active = view.active();
+        Journal journal = context.shared().journal();
+        journaled = true; // before it is so: whoever sees that it is not may rely on the segment
+        if (journal.sync(context.id(), this, active, synced.in(view), view.activeSize(), this::syncActive)) {
+            state.checkChangeable();
+            synced = Synced.upToNow(view);
+        }
+        return state.raiseDurable(view.bounds().lastIndex());
+    }
+
+    /**
+     * Makes durable in the log's own files what is in the journal, which needs the place.
+     *
+     * @return false when that cannot be, because the log has failed
+     */
+    boolean settle() {
+        boolean voteIsSettled = votes.settle();
+        return settleSegment() && voteIsSettled;
+    }
+
+    private boolean settleSegment() {
+        if (!journaled) { // not asked under the lock, which a busy log holds nearly all the time
+            return true;
+        }
+        boolean hadFailed = state.hasFailed();
+        syncing.lock();
+        try {
+            if (journaled) {
+                state.checkChangeable();
+                state.orFail(this::syncActive);
+            }
+            return true;
+        } catch (StorageException failed) {
+            if (!hadFailed && state.hasFailed()) {
+                logUnsettled(failed);
+            }
+            return false;
+        } finally {
+            syncing.unlock();
+        }
+    }
+
+    /**
+     * Before the manifest relies on it: makes entries up to an index durable in their segment, not just in the journal. For who holds the
+     * lock of syncs.
+     */
+    void syncSegmentUpTo(long index) throws IOException {
+        if (journaled || state.view().bounds().durableIndex() < index) {
+            syncActive();
+        }
+    }
+
+    /** Only the active segment can hold what is not durable: a roll syncs the one before. For who holds the lock of syncs. */
+    private long syncActive() throws IOException {
+        LogView view = state.view();
+        view.active().sync();
+        // The segment of an older failure: its bytes were lost when it was closed to make room.
+        state.checkChangeable();
+        syncedMark.synced(view.active(), view.activeSize());
+        synced = Synced.upToNow(view);
+        journaled = false;
+        return state.raiseDurable(view.bounds().lastIndex());
+    }
+
+    /** The last sync of a log that is being closed. The caller holds the lock of syncs. */
+    void syncBeforeClose(LogView view) throws IOException {
+        view.active().sync();
+        syncedMark.synced(view.active(), view.activeSize()); // the manifest knows the size only until the next change
+        journaled = false;
+    }
+
+    void closeFiles() throws IOException {
+        syncedMark.close();
+    }
+}
