@@ -34,6 +34,9 @@ final class FetchSession {
     private long fullReadAt;
     private boolean hasErrors;
     private boolean isClosed;
+    /** False when the watch was closed while a request had the watch. */
+    private boolean wantsWatchBack;
+
     /** Null while a request has the watch, and when there is none. */
     private @Nullable SessionWatch watch;
 
@@ -121,14 +124,15 @@ final class FetchSession {
             closeWatch();
             return Optional.empty();
         }
+        wantsWatchBack = !isClosed;
         Optional<SessionWatch> kept = Optional.ofNullable(watch);
         watch = null;
         return kept.or(() -> topics.watch().map(begun -> new SessionWatch(begun, all())));
     }
 
-    /** Takes the watch back, unless the watch has missed a later request. */
+    /** Takes the watch back, unless the watch has missed a later request, or was closed meanwhile. */
     synchronized void giveBack(SessionWatch lent, int askedEpoch) {
-        if (askedEpoch == epoch && !isClosed) {
+        if (askedEpoch == epoch && wantsWatchBack) {
             watch = lent;
         } else {
             lent.close();
@@ -137,6 +141,7 @@ final class FetchSession {
 
     /** The next request begins a new watch. */
     synchronized void closeWatch() {
+        wantsWatchBack = false;
         if (watch != null) {
             watch.close();
             watch = null;

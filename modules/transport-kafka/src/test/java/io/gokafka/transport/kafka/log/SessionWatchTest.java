@@ -44,6 +44,7 @@ class SessionWatchTest {
     private final FetchApi api =
             new FetchApi(broker, new Topics(), new FetchSessions(2, now::get, new Random(1)), 1000);
     private boolean mayRead = true;
+    private Runnable duringWait = () -> {};
     private int session;
     private int epoch;
 
@@ -68,6 +69,7 @@ class SessionWatchTest {
         @Override
         public Set<TopicPartition> await(Fetch changes) {
             awaited.add(changes);
+            duringWait.run();
             return Set.of(new TopicPartition("orders", 1));
         }
 
@@ -154,6 +156,13 @@ class SessionWatchTest {
         assertEquals(List.of(0, 1, 2), fetch());
         assertEquals(List.of(1), fetch());
         assertEquals(1, openWatches.get());
+    }
+
+    @Test
+    void theWatchEndsWhenItsConnectionClosesDuringAWait() {
+        duringWait = cleanups::run;
+        fetch();
+        assertEquals(0, openWatches.get());
     }
 
     @Test
