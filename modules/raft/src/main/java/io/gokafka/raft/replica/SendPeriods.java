@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * While no producer waits for commits, a follower gets full batches once in each period of 10 ms. So a lone batch goes at once, and a stream of
- * batches goes in few messages.
+ * batches goes in few messages. Rounds do not gather these batches, because a lone busy partition has one batch in each round.
  *
  * <p>For the group's thread.
  */
