@@ -68,6 +68,8 @@ final class GroupTies {
         return replica.status()
                 .filter(s ->
                         s.role() instanceof Role.Learner && s.role().leader().isPresent())
+                // The first entry of a newer term may make the replica a voter again.
+                .filter(s -> s.role().term() == replica.log().bounds().lastTerm())
                 .filter(s -> isLastTermCommitted(replica.log(), s.commitIndex()))
                 .isPresent();
     }

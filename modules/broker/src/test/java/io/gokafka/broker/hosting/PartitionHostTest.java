@@ -1,6 +1,7 @@
 package io.gokafka.broker.hosting;
 
 import static io.gokafka.broker.fake.TestBatches.plain;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -114,6 +115,7 @@ final class PartitionHostTest extends HostFixture {
         createReplicated("orders");
         FakeGroup group = world.group("orders", 0);
         Replica first = replica("orders");
+        world.produce("orders", 0, plain("kept"));
         group.beforeClose(() -> group.follow(Optional.of(OTHER)));
         group.learn(OTHER);
         moveToOther("orders");
@@ -124,6 +126,19 @@ final class PartitionHostTest extends HostFixture {
                     .filter(now -> !now.replica().equals(first))
                     .isPresent();
         });
+        assertEquals(1, replica("orders").log().bounds().endOffset());
+    }
+
+    @Test
+    void aReplicaThatLacksTheFirstEntryOfItsTermIsNotLetGo() {
+        createReplicated("orders");
+        FakeGroup group = world.group("orders", 0);
+        world.produce("orders", 0, plain("kept"));
+        group.learn(OTHER);
+        assertTrue(GroupTies.areCut(replica("orders")));
+        group.follow(Optional.of(OTHER));
+        group.learn(OTHER);
+        assertFalse(GroupTies.areCut(replica("orders")));
     }
 
     @Test
