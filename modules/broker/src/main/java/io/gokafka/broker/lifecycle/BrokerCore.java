@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.Throttles;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
@@ -289,7 +290,9 @@ final class BrokerCore implements AutoCloseable {
                 .thenRun(
                         () -> running.retire("it was removed from the cluster, which does not need its data any more"));
         var _ = membership.registered().whenComplete((done, fault) -> {
-            if (fault != null) {
+            if (fault instanceof RequestException refusal) {
+                running.refuse(refusal);
+            } else if (fault != null) {
                 running.fail(fault);
             } else if (fence.allowsService()) {
                 router.open(kernel.failures());

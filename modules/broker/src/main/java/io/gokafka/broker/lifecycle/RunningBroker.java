@@ -1,7 +1,6 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerInfo;
-import io.gokafka.api.config.ConfigException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +62,7 @@ public final class RunningBroker implements AutoCloseable {
     }
 
     /** As {@link #fail}, when the cluster refuses the broker. That is no fault of the broker, so the log gets no stack trace. */
-    void refuse(ConfigException why) {
+    void refuse(RuntimeException why) {
         if (closing.compareAndSet(false, true)) {
             LOG.log(Level.WARNING, "the broker stops: {0}", why.getMessage());
             endWith(why);

@@ -1,11 +1,13 @@
 package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.broker.Broker;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.runtime.EventLoop;
 import io.gokafka.simulation.runtime.SimulatedProcess;
 import io.gokafka.simulation.runtime.Story;
@@ -63,11 +65,21 @@ final class BrokerProcess {
         Broker started =
                 Broker.start(ConfigLoader.load(Optional.empty(), Map.of(), settings), Plugins.discover(List.of()));
         broker = Optional.of(started);
-        started.terminated().exceptionally(_ -> null).join(); // a fault is in the log, and judged there
-        if (machine.expectsRefusal()
-                && started.terminated().isCompletedExceptionally()
-                && started.terminated().exceptionNow() instanceof ConfigException refused) {
+        started.terminated().exceptionally(_ -> null).join();
+        if (started.terminated().isCompletedExceptionally()) {
+            judgeRefusal(started.terminated().exceptionNow());
+        }
+    }
+
+    /** Any other fault is an error in the log, and is judged there. */
+    private void judgeRefusal(Throwable fault) {
+        if (machine.expectsRefusal() && fault instanceof ConfigException refused) {
             throw refused;
+        }
+        // A broker that was down at the end of its removal learns of the removal at its next start.
+        if (fault instanceof RequestException refused
+                && !(refused.code() == ErrorCode.UNKNOWN_BROKER && machine.duty() == Machine.Duty.LEAVING)) {
+            throw new Violation("the cluster refuses " + process + ": " + refused.getMessage());
         }
     }
 
