@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by several threads.
  */
 final class LogSyncs {
-    private static final System.Logger LOG = System.getLogger(LogChanges.class.getName());
+    private static final System.Logger LOG = System.getLogger(LogSyncs.class.getName());
 
     /** Up to where a segment is durable. */
     private record Synced(Segment segment, long position) {

@@ -14,8 +14,8 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.api.transport.TransportException;
+import io.gokafka.tck.consensus.FreePorts;
 import io.gokafka.tck.transport.ScriptedBroker;
-import java.net.ServerSocket;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -57,15 +57,9 @@ class AddressTest {
 
     @Test
     void addressIsFreeWhenTheTransportIsClosed() {
+        Map<String, String> settings = Map.of("kafka-addr", "127.0.0.1:" + FreePorts.next());
         for (int i = 0; i < 200; i++) {
-            Transport transport = start(Map.of("kafka-addr", "127.0.0.1:0"));
-            HostPort address = transport.boundAddress();
-            transport.close();
-            assertDoesNotThrow(() -> {
-                try (ServerSocket next = new ServerSocket()) {
-                    next.bind(address.toSocketAddress());
-                }
-            });
+            assertDoesNotThrow(() -> start(settings)).close();
         }
     }
 
