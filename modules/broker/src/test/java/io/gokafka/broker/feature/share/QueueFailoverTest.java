@@ -124,7 +124,9 @@ final class QueueFailoverTest extends QueueFixture {
                 .mapToObj(i -> new PartitionAcknowledgements(new SharedPartition(TOPIC, i), List.of()))
                 .toList();
         ShareFetch.AcquireMode mode = ShareFetch.AcquireMode.RECORD_LIMIT;
-        ask(new ShareFetch(GROUP, "ann", 0, all, List.of(), Duration.ZERO, 1 << 20, count, mode));
+        ShareFetch open = new ShareFetch(GROUP, "ann", 0, all, List.of(), Duration.ZERO, 1 << 20, count, mode);
+        // A new partition without a leader ends a fetch before the other queues are loaded.
+        Await.until("all queues are loaded", () -> hasNoFailure(ask(open)));
         for (int i = 0; i < count; i++) {
             world.produce(TOPIC, i, TestBatches.plain("a"));
             world.group(TOPIC, i).holdBarriers();
@@ -132,8 +134,13 @@ final class QueueFailoverTest extends QueueFixture {
         ShareFetch fetch = new ShareFetch(GROUP, "ann", 1, all, List.of(), LONG, 1 << 20, count, mode);
         for (ShareFetch.PartitionResult result :
                 assertTimeout(Duration.ofSeconds(count - 2), () -> ask(fetch)).partitions()) {
+            assertEquals(List.of(), result.acquired());
             assertEquals(Optional.of(ErrorCode.NO_LEADER), result.failure().map(Failure::code));
         }
+    }
+
+    private static boolean hasNoFailure(ShareFetch.Result result) {
+        return result.partitions().stream().allMatch(each -> each.failure().isEmpty());
     }
 
     private long stateEnd() {
