@@ -23,7 +23,7 @@ final class LogSyncs {
             return new Synced(view.active(), view.activeSize());
         }
 
-        /** Where the sync of a view's last segment begins: one that is new was not synced at all. */
+        /** Where the sync of a view's last segment begins. A new segment is synced from its start. */
         long in(LogView view) {
             return view.active().serial() == segment.serial() ? position : 0;
         }
@@ -164,7 +164,8 @@ final class LogSyncs {
         LogView view = state.view();
         Segment active = view.active();
         Journal journal = context.shared().journal();
-        journaled = true; // before it is so: whoever sees that it is not may rely on the segment
+        // The flag is set before the write, because settleSegment skips the sync of a log without the flag.
+        journaled = true;
         if (journal.sync(context.id(), this, active, synced.in(view), view.activeSize(), this::syncActive)) {
             state.checkChangeable();
             synced = Synced.upToNow(view);
@@ -183,7 +184,7 @@ final class LogSyncs {
     }
 
     private boolean settleSegment() {
-        if (!journaled) { // not asked under the lock, which a busy log holds nearly all the time
+        if (!journaled) { // the flag is read without the lock, which a busy log holds nearly all the time
             return true;
         }
         boolean hadFailed = state.hasFailed();
@@ -205,7 +206,7 @@ final class LogSyncs {
     }
 
     /**
-     * Before the manifest relies on it: makes entries up to an index durable in their segment, not just in the journal. For who holds the
+     * Makes entries up to an index durable in their segment, before the manifest relies on the segment. The caller holds the
      * lock of syncs.
      */
     void syncSegmentUpTo(long index) throws IOException {
