@@ -68,7 +68,8 @@
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <!-- The version that grpc ${grpc.version} brings. -->
     <google-protos.version>2.64.1</google-protos.version>
-    <preact.version>10.28.0</preact.version>
+    <!-- Not 10.28.0: see docs/dependencies.md. -->
+    <preact.version>10.27.2</preact.version>
     <htm.version>3.1.1</htm.version>
     <jcommander.version>3.0</jcommander.version>
 

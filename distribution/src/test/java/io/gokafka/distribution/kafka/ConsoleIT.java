@@ -70,6 +70,18 @@ class ConsoleIT {
     }
 
     @Test
+    void listShowsItsNewRowsWhenOtherRowsGo(Kafka kafka) throws Exception {
+        String first = Kafka.name("first");
+        String second = Kafka.name("second");
+        BrokerNode node = kafka.cluster().node(0);
+        Web web = new Web(node);
+        for (String topic : List.of("a" + first, "b" + first, "c" + first + second, "d" + second)) {
+            web.json("POST", "topics", "{'name':'" + topic + "','partitions':1}");
+        }
+        browse("http://" + node.http(), "rows", first, second);
+    }
+
+    @Test
     @Tag("long")
     void recordThatBlocksAGroupIsDecodedSkippedAndWrittenAgain(Kafka kafka, @TempDir Path folder) throws Exception {
         String topic = kafka.topic(1);

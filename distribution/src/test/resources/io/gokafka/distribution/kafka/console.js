@@ -81,6 +81,17 @@ const scenarios = {
     assert.equal(await page.getByLabel('Search for').inputValue(), '(a*){900}');
   },
 
+  /** The second search drops two rows, keeps one and adds one. */
+  async rows(first, second) {
+    await use('link', 'Topics');
+    for (const [search, initials] of [[first, 'abc'], [second, 'cd']]) {
+      await reach('field', 'Find a topic');
+      await page.keyboard.press('Control+a');
+      await page.keyboard.insertText(search);
+      await page.waitForFunction(wanted => [...document.querySelectorAll('tbody a')].map(link => link.textContent[0]).join('') === wanted, initials);
+    }
+  },
+
   async reset(topic, group) {
     await use('link', 'Groups');
     await see('Members');
