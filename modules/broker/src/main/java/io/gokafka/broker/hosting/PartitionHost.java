@@ -362,13 +362,11 @@ public final class PartitionHost implements AutoCloseable {
         configured.remove(key);
         LogId log = partition.replica().id();
         jobs.add(key, log, false, () -> delete(partition, mayVote), failure -> {
-            if (mayVote.getAsBoolean()) {
+            failure.ifPresent(e -> LOG.log(
+                    Level.WARNING, "the log of " + partition.name() + " is not deleted yet: " + e.getMessage(), e));
+            if (failure.isPresent() || mayVote.getAsBoolean()) {
                 ties.closed(log);
             }
-            failure.ifPresent(e -> {
-                LOG.log(Level.WARNING, "the log of " + partition.name() + " is not deleted yet: " + e.getMessage(), e);
-                ties.closed(log);
-            });
             agenda.again(key);
         });
         return true;

@@ -124,7 +124,7 @@ final class Journal {
      * @param inSegment syncs the segment: when writing twice does not pay, and when the journal cannot take the piece
      * @return whether the piece is durable here, and not in the segment
      */
-    boolean sync(LogId id, LogSyncs log, Segment segment, long from, long to, LogChanges.Change<?> inSegment)
+    boolean sync(LogId id, LogSyncs log, Segment segment, long from, long to, FileChange<?> inSegment)
             throws IOException {
         return hereOr(to - from <= LARGEST_LONE_PIECE, () -> add(id, log, segment, from, to), inSegment);
     }
@@ -137,7 +137,7 @@ final class Journal {
      */
     @SuppressWarnings("ThreadPriorityCheck") // a virtual thread that yields is queued behind the ready threads
     boolean store(LogId id, LogSyncs log, JournaledVote vote, Runnable inFile) throws IOException {
-        LogChanges.Change<Optional<Entry>> here = () -> {
+        FileChange<Optional<Entry>> here = () -> {
             Optional<Entry> entry = add(id, log, frame -> frame.add(id, vote));
             Thread.yield();
             return entry;
@@ -148,7 +148,7 @@ final class Journal {
         });
     }
 
-    private boolean hereOr(boolean paysAlone, LogChanges.Change<Optional<Entry>> here, LogChanges.Change<?> inOwnFile)
+    private boolean hereOr(boolean paysAlone, FileChange<Optional<Entry>> here, FileChange<?> inOwnFile)
             throws IOException {
         boolean isShared = running.incrementAndGet() >= use.fewest() || !unwritten.isEmpty();
         try {

@@ -12,11 +12,6 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>For the one thread that changes the log and the one that rewrites the log. The lock of {@link LogSyncs} is taken before the lock of changes.
  */
 final class LogChanges {
-    /** A change that writes files. */
-    interface Change<T> {
-        T run() throws IOException;
-    }
-
     private final LogContext context;
     private final LogState state;
     private final LogSyncs syncs;
@@ -46,7 +41,7 @@ final class LogChanges {
     }
 
     /** Runs a change; when it fails, the log has failed. */
-    <T> T change(Change<T> change) {
+    <T> T change(FileChange<T> change) {
         changing.lock();
         try {
             return state.orFail(change);
@@ -56,7 +51,7 @@ final class LogChanges {
     }
 
     /** Runs a change that no sync may run beside: it could take removed entries for durable ones. */
-    void exclusively(Change<LogBounds> change) {
+    void exclusively(FileChange<LogBounds> change) {
         syncs.exclusively(() -> change(change));
     }
 

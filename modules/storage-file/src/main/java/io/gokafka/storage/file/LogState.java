@@ -80,7 +80,7 @@ final class LogState {
     }
 
     /** Runs a change. An error of the disk makes the log fail. */
-    <T> T orFail(LogChanges.Change<T> change) {
+    <T> T orFail(FileChange<T> change) {
         checkChangeable();
         try {
             return change.run();
@@ -123,7 +123,7 @@ final class LogState {
     }
 
     /** Does something unless the log was closed, which it cannot be meanwhile; returns whether it was done. */
-    boolean whileOpen(LogChanges.Change<Boolean> action) throws IOException {
+    boolean whileOpen(FileChange<Boolean> action) throws IOException {
         lock.lock();
         try {
             return !closed && action.run();
