@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
 
 /** All cases, round after round; in each, one contender after the other has the machine for itself, and they change places. */
 final class Comparison {
@@ -88,7 +89,7 @@ final class Comparison {
                         warm = true;
                     }
                     next.measure(turn);
-                } catch (IOException | ExecutionException | IllegalStateException e) {
+                } catch (IOException | ExecutionException | IllegalStateException | KafkaException e) {
                     failures++;
                     progress.accept(what + ": could not be measured: " + e.getMessage());
                 }

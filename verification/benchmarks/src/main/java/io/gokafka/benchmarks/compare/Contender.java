@@ -23,6 +23,9 @@ enum Contender {
 
     private static final int BROKERS = 3;
 
+    /** By default Kafka removes a deleted topic's files after a minute, which would slow a later case down. */
+    private static final String DELETE_DELAY = "log.segment.delete.delay.ms";
+
     private final String title;
 
     Contender(String title) {
@@ -61,8 +64,14 @@ enum Contender {
     Peer start(Path image, Path jars, Path directory, Optional<TlsFolder> tls)
             throws IOException, InterruptedException {
         return switch (this) {
-            case KAFKA -> Peer.kafka(jars, directory, BROKERS, Map.of(), tls);
-            case KAFKA_SYNCED -> Peer.kafka(jars, directory, BROKERS, Map.of("log.flush.interval.messages", "1"), tls);
+            case KAFKA -> Peer.kafka(jars, directory, BROKERS, Map.of(DELETE_DELAY, "1000"), tls);
+            case KAFKA_SYNCED ->
+                Peer.kafka(
+                        jars,
+                        directory,
+                        BROKERS,
+                        Map.of(DELETE_DELAY, "1000", "log.flush.interval.messages", "1"),
+                        tls);
             case GOKAFKA -> Peer.gokafka(image, directory, BROKERS, Map.of(), tls);
             case GOKAFKA_JGROUPS_RAFT ->
                 Peer.gokafka(image, directory, BROKERS, Map.of("consensus", "jgroups-raft"), tls);

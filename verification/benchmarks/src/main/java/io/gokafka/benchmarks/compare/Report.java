@@ -56,7 +56,7 @@ final class Report {
                 .append("; clients and brokers on it together.\n");
         text.append("Apache Kafka ").append(kafkaVersion);
         text.append(
-                ": three combined nodes of KRaft with the defaults; \"synced\": with `log.flush.interval.messages=1`.\n");
+                ": three combined nodes of KRaft with the defaults and `log.segment.delete.delay.ms=1000`; \"synced\": with `log.flush.interval.messages=1`.\n");
         text.append(
                 "gokafka: three brokers with the defaults, which sync. Topics: replication factor 3, `min.insync.replicas=2`.\n");
         text.append(LocalDate.now(ZoneId.systemDefault()))
@@ -66,6 +66,7 @@ final class Report {
                                 : ", " + options.rounds() + " rounds: medians (lowest to highest)")
                 .append("; a ratio is the median of those of the rounds; `--scale` ")
                 .append(options.scale)
+                .append(options.tls ? "; over TLS" : "")
                 .append(options.only.isEmpty() ? "" : "; only cases with '" + options.only + "'")
                 .append(failures == 0 ? "" : "; " + failures + " measurements failed, and are missing")
                 .append(".\n");

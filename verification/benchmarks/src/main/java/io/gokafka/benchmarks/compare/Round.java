@@ -127,8 +127,17 @@ final class Round implements AutoCloseable {
         admin.deleteTopics(List.of(topic)).all().get();
     }
 
-    /** CPU time of all brokers. */
+    /**
+     * CPU time of all brokers.
+     *
+     * @throws IllegalStateException when a broker has exited, because the sum would lack that broker
+     */
     Duration cpu() {
+        for (Node node : peer.nodes()) {
+            if (!node.isAlive()) {
+                throw new IllegalStateException("the broker at " + node.address() + " has exited");
+            }
+        }
         return peer.cpu();
     }
 

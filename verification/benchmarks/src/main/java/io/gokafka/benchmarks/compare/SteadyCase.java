@@ -57,8 +57,9 @@ record SteadyCase(int rate, int partitions) implements Case {
             if (rate >= WARM_UP_RATE) {
                 measureBurst(round, load);
             }
+        } finally {
+            round.delete(topic);
         }
-        round.delete(topic);
     }
 
     /** The records of some seconds come at once, and the rate goes on. Brokers that stay behind show it in the last second. */

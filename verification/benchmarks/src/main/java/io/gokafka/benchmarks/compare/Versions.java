@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
 
 /**
  * Two images of gokafka against each other. Their clusters run side by side and take turns: one is measured, then the other, and the next pair
@@ -72,7 +73,7 @@ final class Versions {
                 next.measure(pair % 2 == 1 ? before : now);
                 next.measure(pair % 2 == 1 ? now : before);
             }
-        } catch (IOException | ExecutionException | IllegalStateException e) {
+        } catch (IOException | ExecutionException | IllegalStateException | KafkaException e) {
             failures++;
             progress.accept(what + ": could not be measured: " + e.getMessage());
         }
