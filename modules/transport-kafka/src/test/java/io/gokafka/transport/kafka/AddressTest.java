@@ -16,6 +16,8 @@ import io.gokafka.api.transport.TransportContext;
 import io.gokafka.api.transport.TransportException;
 import io.gokafka.tck.consensus.FreePorts;
 import io.gokafka.tck.transport.ScriptedBroker;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -57,9 +59,14 @@ class AddressTest {
 
     @Test
     void addressIsFreeWhenTheTransportIsClosed() {
-        Map<String, String> settings = Map.of("kafka-addr", "127.0.0.1:" + FreePorts.next());
+        InetSocketAddress address = new InetSocketAddress("127.0.0.1", FreePorts.next());
         for (int i = 0; i < 200; i++) {
-            assertDoesNotThrow(() -> start(settings)).close();
+            start(Map.of("kafka-addr", "127.0.0.1:" + address.getPort())).close();
+            assertDoesNotThrow(() -> {
+                try (ServerSocket next = new ServerSocket()) {
+                    next.bind(address);
+                }
+            });
         }
     }
 

@@ -73,7 +73,7 @@ final class BrokerProcess {
 
     /** Any other fault is an error in the log, and is judged there. */
     private void judgeRefusal(Throwable fault) {
-        if (machine.expectsRefusal() && fault instanceof ConfigException refused) {
+        if (fault instanceof ConfigException refused) {
             throw refused;
         }
         // A broker that was down at the end of its removal learns of the removal at its next start.

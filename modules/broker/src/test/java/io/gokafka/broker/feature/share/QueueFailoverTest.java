@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -124,16 +126,22 @@ final class QueueFailoverTest extends QueueFixture {
                 .mapToObj(i -> new PartitionAcknowledgements(new SharedPartition(TOPIC, i), List.of()))
                 .toList();
         ShareFetch.AcquireMode mode = ShareFetch.AcquireMode.RECORD_LIMIT;
-        ShareFetch open = new ShareFetch(GROUP, "ann", 0, all, List.of(), Duration.ZERO, 1 << 20, count, mode);
-        // A new partition without a leader ends a fetch before the other queues are loaded.
-        Await.until("all queues are loaded", () -> hasNoFailure(ask(open)));
+        AtomicInteger epoch = new AtomicInteger();
+        Function<Duration, ShareFetch.Result> fetch = wait ->
+                ask(new ShareFetch(GROUP, "ann", epoch.getAndIncrement(), all, List.of(), wait, 1 << 20, count, mode));
+        Await.until("all partitions have a leader", () -> hasNoFailure(fetch.apply(Duration.ZERO)));
         for (int i = 0; i < count; i++) {
-            world.produce(TOPIC, i, TestBatches.plain("a"));
+            world.produce(TOPIC, i, TestBatches.plain("first"));
+            Await.until("the queue delivers", () -> hasRecords(fetch.apply(Duration.ZERO)));
+        }
+        for (int i = 0; i < count; i++) {
+            world.produce(TOPIC, i, TestBatches.plain("second"));
             world.group(TOPIC, i).holdBarriers();
         }
-        ShareFetch fetch = new ShareFetch(GROUP, "ann", 1, all, List.of(), LONG, 1 << 20, count, mode);
-        for (ShareFetch.PartitionResult result :
-                assertTimeout(Duration.ofSeconds(count - 2), () -> ask(fetch)).partitions()) {
+        List<ShareFetch.PartitionResult> results = assertTimeout(Duration.ofSeconds(count - 2), () -> fetch.apply(LONG))
+                .partitions();
+        assertEquals(count, results.size());
+        for (ShareFetch.PartitionResult result : results) {
             assertEquals(List.of(), result.acquired());
             assertEquals(Optional.of(ErrorCode.NO_LEADER), result.failure().map(Failure::code));
         }
@@ -141,6 +149,10 @@ final class QueueFailoverTest extends QueueFixture {
 
     private static boolean hasNoFailure(ShareFetch.Result result) {
         return result.partitions().stream().allMatch(each -> each.failure().isEmpty());
+    }
+
+    private static boolean hasRecords(ShareFetch.Result result) {
+        return result.partitions().stream().anyMatch(each -> !each.acquired().isEmpty());
     }
 
     private long stateEnd() {
