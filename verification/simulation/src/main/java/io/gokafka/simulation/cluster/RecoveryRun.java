@@ -159,6 +159,7 @@ public final class RecoveryRun implements Runs {
 
     private static void expectFenced(List<Machine> returning) throws InterruptedException {
         returning.forEach(machine -> machine.duty(Machine.Duty.MEMBER));
+        returning.forEach(Machine::expectRefusal);
         returning.forEach(Machine::start);
         ClusterRun.await(() -> {
             if (returning.stream().anyMatch(RecoveryRun::isReady)) {
