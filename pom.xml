@@ -45,31 +45,29 @@
     <!-- Shipped. -->
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
-    <grpc.version>1.85.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <!-- Not newer than the runtime, and the newest one that has a Linux binary on Central. -->
     <protoc-gen-grpc.version>1.83.1</protoc-gen-grpc.version>
-    <!-- The version that grpc ${grpc.version} is tested with. -->
-    <netty.version>4.2.17.Final</netty.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <kafka.version>4.4.0</kafka.version>
     <rocksdb.version>11.8.1</rocksdb.version>
-    <!-- The codecs that kafka-clients ${kafka.version} asks for and is tested with. -->
-    <zstd.version>1.5.7-17</zstd.version>
-    <lz4.version>1.11.2</lz4.version>
-    <snappy.version>1.1.10.7</snappy.version>
+    <zstd.version>1.6.0-2</zstd.version>
+    <lz4.version>1.16.0</lz4.version>
+    <snappy.version>1.1.10.12</snappy.version>
     <slf4j.version>2.0.20</slf4j.version>
     <re2j.version>1.9</re2j.version>
-    <nimbus.version>10.10</nimbus.version>
-    <jetty.version>12.1.15</jetty.version>
+    <nimbus.version>10.11.1</nimbus.version>
+    <jetty.version>12.1.16</jetty.version>
     <gson.version>2.15.0</gson.version>
     <avro.version>1.12.2</avro.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <!-- The newest one for Jackson 2, which Avro needs. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <!-- The version that grpc ${grpc.version} brings. -->
     <google-protos.version>2.64.1</google-protos.version>
-    <!-- Not 10.28.0: see docs/dependencies.md. -->
-    <preact.version>10.27.2</preact.version>
+    <!-- modules/console/preact.sh sets this version, and brings the files. -->
+    <preact.version>10.27.3</preact.version>
     <htm.version>3.1.1</htm.version>
     <jcommander.version>3.0</jcommander.version>
 

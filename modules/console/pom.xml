@@ -22,7 +22,7 @@
             <phase>none</phase>
           </execution>
           <execution>
-            <!-- Three files and their licences, as they are published. -->
+            <!-- htm and its licence, as they are published. preact.sh brings preact. -->
             <id>libraries</id>
             <phase>generate-resources</phase>
             <goals>
@@ -31,16 +31,6 @@
             <configuration>
               <overWriteReleases>true</overWriteReleases>
               <artifactItems>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>preact</artifactId>
-                  <version>${preact.version}</version>
-                  <includes>**/preact.umd.js,**/hooks.umd.js,**/${preact.version}/LICENSE</includes>
-                  <outputDirectory>${project.build.outputDirectory}/io/gokafka/console/web/preact</outputDirectory>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
-                  </fileMappers>
-                </artifactItem>
                 <artifactItem>
                   <groupId>org.mvnpm</groupId>
                   <artifactId>htm</artifactId>
