@@ -107,8 +107,10 @@
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>${jdk.release}</maven.compiler.release>
 
-    <!-- Tests with this JUnit tag are left to the profile "long". -->
-    <excludedGroups>long</excludedGroups>
+    <!-- Tests with these JUnit tags are left to the profiles of the same names. docs/testing.md describes the tiers. -->
+    <excludedGroups>ci,long</excludedGroups>
+    <!-- Whether the image gets the AOT caches, the shells' completions and an archive. These take over a minute. -->
+    <image.complete>false</image.complete>
     <test.jvm>-Xmx1g -XX:+UseSerialGC -Djava.net.preferIPv4Stack=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties"</test.jvm>
 
     <!--
@@ -372,27 +374,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${compiler-plugin.version}</version>
           <configuration>
-            <showWarnings>true</showWarnings>
             <parameters>true</parameters>
-            <compilerArgs>
-              <arg>${lint}</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${error-prone.off} ${error-prone.module} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,com.beust.jcommander.Parameter,com.beust.jcommander.ParametersDelegate</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
           <executions>
             <execution>
@@ -475,7 +457,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- "spotless:apply" fixes, "verify" only checks. -->
+        <!-- "spotless:apply" fixes, and the profile "lint" checks. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless-plugin.version}</version>
@@ -492,21 +474,12 @@
             <formatAnnotations/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- Whatever is no part of the image; in each build but that of ./gokafka in a new clone. -->
+    <!-- Whatever is no part of the image; in each build without -Dimage.only. -->
     <profile>
       <id>instruments</id>
       <activation>
@@ -531,11 +504,75 @@
       </modules>
     </profile>
 
-    <!-- -Plong: all tests, also those that are long by nature. -->
+    <!-- What ".ci/run lint" runs: javac's warnings, Error Prone, NullAway and the formatter's check. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <!-- A folder of its own, so that a class that was compiled without the checks never counts as checked. -->
+        <directory>${project.basedir}/target/lint</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <showWarnings>true</showWarnings>
+                <compilerArgs>
+                  <arg>${lint}</arg>
+                  <arg>-Werror</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${error-prone.off} ${error-prone.module} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,com.beust.jcommander.Parameter,com.beust.jcommander.ParametersDelegate</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- -Pci: only the tests with the tag "ci". -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <groups>ci</groups>
+        <excludedGroups>long</excludedGroups>
+        <image.complete>true</image.complete>
+      </properties>
+    </profile>
+
+    <!-- -Plong: the tests of all tiers. With -Dgroups=long, only the tests with the tag "long". -->
     <profile>
       <id>long</id>
       <properties>
         <excludedGroups/>
+        <image.complete>true</image.complete>
       </properties>
     </profile>
 
@@ -573,7 +610,7 @@
       </build>
     </profile>
 
-    <!-- -Dimage.only: the image as soon as possible, without tests and checks. -->
+    <!-- -Dimage.only: the complete image and its archive, without tests. -->
     <profile>
       <id>image-only</id>
       <activation>
@@ -583,25 +620,8 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
+        <image.complete>true</image.complete>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <showWarnings>false</showWarnings>
-                <compilerArgs combine.self="override">
-                  <arg>-nowarn</arg>
-                </compilerArgs>
-                <annotationProcessorPaths combine.self="override"/>
-                <proc>none</proc>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
 
     <!--

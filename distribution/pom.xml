@@ -55,7 +55,7 @@
 
   <!--
     A jar project in name only: ModiTect passes over packaging "pom" without a word, and the image tests want the
-    test life cycle. What it makes is target/gokafka/ and target/gokafka-VERSION-PLATFORM.tar.gz.
+    test life cycle. What it makes is target/gokafka/, and with image.complete also target/gokafka-VERSION-PLATFORM.tar.gz.
   -->
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -198,6 +198,7 @@
                 <argument>${project.version}</argument>
                 <argument>${image.platform}</argument>
                 <argument>${plugins}</argument>
+                <argument>${image.complete}</argument>
               </arguments>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>

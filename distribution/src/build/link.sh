@@ -2,12 +2,17 @@
 # Links the Java runtime and the built jars into a new image, and adds the plugins, the manual and the notices:
 #   link.sh VERSION PLATFORM "PLUGIN..." IMAGE [JMODS]
 # JMODS is the jmods folder of another platform's JDK. This script runs no program of the image.
+# COMPRESS=false makes a larger image in less time.
 set -eu
 version=$1 platform=$2 plugins=$3 image=$4 jmods=${5-}
 . "$(dirname "$0")/common.sh"
 work=$image.work
 rm -rf "$work"
 mkdir -p "$work/boot" "$work/lib"
+
+compress=${COMPRESS:-true}
+zip=
+! $compress || zip=--compress=zip-6
 
 # What a plugin may need of the JDK: a plugin's layer sees only modules that are in the boot layer.
 jdk=java.base,java.compiler,java.instrument,java.logging,java.management,java.management.rmi,java.naming,java.net.http,java.prefs
@@ -57,10 +62,10 @@ thin "$work"/boot/lz4-java-*.jar drop # of lz4, plain Java is used
 # The options are baked in, so that whoever runs bin/java (a profiler, a test) gets the same module graph.
 # JGroups would choose slf4j, which the image has for Jetty; it logs to the JDK's loggers directly.
 # Debian's JDK would add 600 MB of debug information.
-"$JAVA_HOME/bin/jlink" \
+"$JAVA_HOME/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC \
   --module-path "${jmods:+$jmods:}$work/boot" \
   --add-modules "$jdk,io.gokafka.cli,io.gokafka.compression,org.slf4j.jul" \
-  --no-header-files --no-man-pages --exclude-files='**.debuginfo,**.diz' --compress=zip-6 \
+  --no-header-files --no-man-pages --exclude-files='**.debuginfo,**.diz' $zip \
   --add-options="--add-modules=ALL-SYSTEM --enable-native-access=io.gokafka.broker,com.github.luben.zstd_jni,snappy.java --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -Djgroups.use.jdk_logger=true${native:+ -Dorg.xerial.snappy.use.systemlib=true}" \
   --output "$image" || {
   [ -d "${jmods:-$JAVA_HOME/jmods}" ] ||
@@ -74,7 +79,7 @@ for plugin in $plugins; do
   plugin_jars "$plugin" "$version" | while read -r file; do cp "$file" "$image/plugins/$plugin/"; done
 done
 for file in "$image"/plugins/*/rocksdbjni-*.jar; do
-  if [ -f "$file" ]; then thin "$file" keep; fi
+  if $compress && [ -f "$file" ]; then thin "$file" keep; fi
 done
 
 cp -R "$root/distribution/src/image/." "$image/"
