@@ -163,14 +163,13 @@
                   </moduleInfoSource>
                 </module>
                 <module>
-                  <!-- The name that it has without a descriptor, by the name of its jar. -->
                   <artifact>
                     <groupId>org.xerial.snappy</groupId>
                     <artifactId>snappy-java</artifactId>
                     <version>${snappy.version}</version>
                   </artifact>
                   <moduleInfoSource>
-                    module snappy.java {
+                    module org.xerial.snappy {
                       requires java.logging;
                       exports org.xerial.snappy;
                     }

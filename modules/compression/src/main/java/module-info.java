@@ -11,7 +11,7 @@ module io.gokafka.compression {
     requires com.github.luben.zstd_jni;
     requires io.gokafka.api;
     requires org.lz4.java;
-    requires snappy.java;
+    requires org.xerial.snappy;
     requires static org.jspecify;
 
     provides RecordCodec with

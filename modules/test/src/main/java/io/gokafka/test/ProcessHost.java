@@ -52,7 +52,7 @@ final class ProcessHost implements Host {
                 List.of(
                         "--module-path=" + broker.resolve("boot"),
                         "--add-modules=ALL-DEFAULT,ALL-MODULE-PATH",
-                        "--enable-native-access=io.gokafka.broker,com.github.luben.zstd_jni,snappy.java"),
+                        "--enable-native-access=io.gokafka.broker,com.github.luben.zstd_jni,org.xerial.snappy"),
                 broker);
     }
 
