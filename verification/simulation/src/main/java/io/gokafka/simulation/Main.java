@@ -5,8 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
 
 /** Runs many seeds. Ends with status 1 after a violation, which it prints with the last events. */
 public final class Main {
@@ -14,7 +13,7 @@ public final class Main {
             usage: ./simulate [OPTION...]
               --seeds N        how many seeds to run (1000)
               --first SEED     the first seed (1)
-              --threads N      how many seeds run at a time (1)
+              --threads N      how many seeds run at a time, each in a process of its own (1)
               --one-partition  simulates one partition with its Raft group instead of whole brokers
               --first-starts   simulates first starts and lost disks, without an operator's command
               --queues         simulates whole brokers with the workers of a share group
@@ -25,6 +24,24 @@ public final class Main {
             Set.of("seeds", "first", "threads", "one-partition", "first-starts", "queues", "keep-going", "trace");
     private static final long REPORT_NANOS = 10_000_000_000L;
 
+    /** What the options choose. */
+    enum Kind implements Supplier<Runs> {
+        WHOLE_BROKERS,
+        QUEUES,
+        FIRST_STARTS,
+        ONE_PARTITION;
+
+        @Override
+        public Runs get() {
+            return switch (this) {
+                case WHOLE_BROKERS -> Runs.ofWholeBrokers();
+                case QUEUES -> Runs.ofQueues();
+                case FIRST_STARTS -> Runs.ofFirstStarts();
+                case ONE_PARTITION -> Runs.ofOnePartition();
+            };
+        }
+    }
+
     private final long first;
     private final long end;
     private final Map<String, String> options;
@@ -32,8 +49,6 @@ public final class Main {
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong events = new AtomicLong();
     private final AtomicLong violations = new AtomicLong();
-    private final AtomicLong repeated = new AtomicLong();
-    private final ReadWriteLock turns = new ReentrantReadWriteLock();
     private final long startedAt = System.nanoTime();
     private final AtomicLong reportAt = new AtomicLong(startedAt + REPORT_NANOS);
 
@@ -72,33 +87,37 @@ public final class Main {
     private boolean run(int threads) throws InterruptedException {
         Thread[] workers = new Thread[threads];
         for (int i = 0; i < threads; i++) {
-            workers[i] = Thread.ofPlatform().name("simulation-" + i).start(this::work);
+            workers[i] = Thread.ofPlatform()
+                    .name("simulation-" + i)
+                    .start(threads == 1 ? () -> work(kind().get()) : this::workInChild);
         }
         for (Thread worker : workers) {
             worker.join();
         }
         report("done");
-        if (repeated.get() > 0) {
-            System.out.println(repeated + " seeds failed beside other seeds, and were judged by a run of their own");
-        }
         return violations.get() == 0 && done.get() == end - first;
     }
 
-    private Runs runs() {
+    private Kind kind() {
         if (options.containsKey("queues")) {
-            return Runs.ofQueues();
+            return Kind.QUEUES;
         }
         if (options.containsKey("first-starts")) {
-            return Runs.ofFirstStarts();
+            return Kind.FIRST_STARTS;
         }
-        return options.containsKey("one-partition") ? Runs.ofOnePartition() : Runs.ofWholeBrokers();
+        return options.containsKey("one-partition") ? Kind.ONE_PARTITION : Kind.WHOLE_BROKERS;
     }
 
-    private void work() {
-        Runs runs = runs();
+    private void workInChild() {
+        try (ForkedRuns runs = new ForkedRuns(kind())) {
+            work(runs);
+        }
+    }
+
+    private void work(Runs runs) {
         for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
             try {
-                events.addAndGet(run(runs, seed).events());
+                events.addAndGet(runs.run(seed).events());
                 if (options.containsKey("trace")) {
                     System.out.println(runs.trace());
                 }
@@ -107,30 +126,6 @@ public final class Main {
             }
             done.incrementAndGet();
             reportNowAndThen();
-        }
-    }
-
-    /**
-     * The threads share the JDK's locks. A simulated thread that waits for such a lock leaves simulated time, and its run fails. So a failed seed
-     * runs again while no other seed runs. A seed is always the same run, so a broken rule breaks again.
-     */
-    private Simulation.Result run(Runs runs, long seed) {
-        turns.readLock().lock();
-        try {
-            return runs.run(seed);
-        } catch (Violation violation) {
-            if (options.getOrDefault("threads", "1").equals("1")) {
-                throw violation;
-            }
-        } finally {
-            turns.readLock().unlock();
-        }
-        repeated.incrementAndGet();
-        turns.writeLock().lock();
-        try {
-            return runs.run(seed);
-        } finally {
-            turns.writeLock().unlock();
         }
     }
 
