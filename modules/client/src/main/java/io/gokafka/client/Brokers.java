@@ -10,12 +10,14 @@ import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.client.cluster.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -105,6 +107,16 @@ public final class Brokers {
                 failure -> failure.code() == ErrorCode.INVALID_REQUEST
                         ? Optional.of(new RemoveBroker.Result())
                         : Optional.empty());
+    }
+
+    /**
+     * Raises the cluster's feature level for good; see {@link RaiseFeatureLevel} for the errors.
+     *
+     * @param level empty for the highest level that any broker knows
+     * @param validateOnly only say whether it could be done
+     */
+    public RaiseFeatureLevel.Result raiseFeatureLevel(OptionalInt level, boolean validateOnly) {
+        return caller.ask(new RaiseFeatureLevel(level, validateOnly));
     }
 
     /** How fast brokers may copy partitions to new replicas. */

@@ -11,4 +11,7 @@ package io.gokafka.api.request;
 public record Feature(String name, int oldest, int newest, int used) {
     /** The name of the feature level: what the cluster's brokers may write into logs that other brokers read. */
     public static final String LEVEL = "gokafka.level";
+
+    /** {@link DescribeBroker} lists a feature of this name while the broker keeps the feature level from rising by itself. */
+    public static final String LEVEL_HOLD = "gokafka.level.hold";
 }

@@ -96,6 +96,7 @@ public sealed interface Request<R extends Response>
                 PromoteTopics,
                 ReassignPartition,
                 RegisterSchema,
+                RaiseFeatureLevel,
                 RemoveBroker,
                 ReportLeaders,
                 ReportStalledPartitions,

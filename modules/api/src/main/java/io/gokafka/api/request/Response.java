@@ -92,6 +92,7 @@ public sealed interface Response
                 PromoteTopics.Result,
                 ReassignPartition.Result,
                 RegisterSchema.Result,
+                RaiseFeatureLevel.Result,
                 RemoveBroker.Result,
                 ReportLeaders.Result,
                 ReportStalledPartitions.Result,

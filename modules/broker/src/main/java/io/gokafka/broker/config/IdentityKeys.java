@@ -90,6 +90,13 @@ public final class IdentityKeys {
                     + " Kafka consumers with client.rack fetch from their own rack.",
             IdentityKeys::rack);
 
+    public static final ConfigKey<Boolean> HOLD_FEATURE_LEVEL = ConfigKey.flag(
+            "hold-feature-level",
+            false,
+            "Keeps the cluster's feature level from rising by itself after an upgrade, so that the upgrade can be"
+                    + " rolled back. One broker with this setting holds the whole cluster. 'gokafka brokers raise-level'"
+                    + " raises the level. A new cluster gets the highest level in any case.");
+
     private IdentityKeys() {}
 
     /** All keys of this class, in the order of the reference. */
@@ -104,7 +111,8 @@ public final class IdentityKeys {
                 JOIN_ADDR,
                 FOUNDING_WAIT,
                 RAFT_PEERS,
-                RACK);
+                RACK,
+                HOLD_FEATURE_LEVEL);
     }
 
     private static List<HostPort> addresses(String text) {

@@ -46,6 +46,7 @@ import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.partition.SchemaCheck;
 import io.gokafka.broker.partition.TableBudget;
 import io.gokafka.broker.partition.TransactionCheck;
+import io.gokafka.broker.peer.LevelHold;
 import io.gokafka.broker.peer.LevelUpgrade;
 import io.gokafka.broker.peer.OtherClusters;
 import io.gokafka.broker.peer.Peers;
@@ -168,13 +169,15 @@ final class BrokerCore implements AutoCloseable {
 
         KernelServices kernel = KernelServices.of(version, cluster, peers, space, security, router);
         parts.add("leader reports", kernel.reports());
+        LevelHold hold = new LevelHold(plugins.settings().get(IdentityKeys.HOLD_FEATURE_LEVEL), directory.wasEmpty());
         RequestHandlers.add(
                 kernel,
                 topics,
                 new BrokerRemoval(config.id(), metadata, consensus, peers::topicsOf),
                 new BrokerSettings(plugins.settings(), plugins.keys()),
                 plugins.names(),
-                limits);
+                limits,
+                hold);
         FeatureContext installed = new FeatureContext(kernel);
         lost.ifPresent(watch -> installed.provide(LostBrokersInService.class, watch));
         installed.provide(LocalResources.class, new LocalResources(directory.path(), plugins.sources()));
@@ -184,7 +187,7 @@ final class BrokerCore implements AutoCloseable {
 
         PartitionHost host = openPartitions(kernel, installed);
         startLogJobs(directory, host);
-        startClusterJobs();
+        startClusterJobs(hold);
         for (Worker job : installed.jobs()) {
             job.begin();
             parts.add(job.name(), job);
@@ -255,10 +258,10 @@ final class BrokerCore implements AutoCloseable {
                         config.retention().compactionMemory()));
     }
 
-    private void startClusterJobs() {
+    private void startClusterJobs(LevelHold hold) {
         BrokerId self = config.id();
         parts.add("controller", new Controller(metadata, consensus));
-        parts.add("level upgrade", new LevelUpgrade(self, metadata, peers));
+        parts.add("level upgrade", new LevelUpgrade(self, metadata, peers, hold));
         parts.add("moves", new MoveWatch(metadata, peers::topicsOf, peers::confirmLeads));
         parts.add("replica watch", new ReplicaWatch(self, metadata, hosted, consensus, peers::ask));
     }

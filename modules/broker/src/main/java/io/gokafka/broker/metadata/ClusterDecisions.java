@@ -51,7 +51,7 @@ final class ClusterDecisions {
             changes.add(new BrokerRegistered(founder.id(), number, founder.directory(), founder.endpoints(), false));
         }
         // First, because that order marks a new cluster: see BalanceState.levelRaised.
-        changes.addFirst(new ClusterRecord.LevelRaised(FeatureLevel.OPERATIONS));
+        changes.addFirst(new ClusterRecord.LevelRaised(FeatureLevel.FOUNDING));
         return decision(changes, true);
     }
 

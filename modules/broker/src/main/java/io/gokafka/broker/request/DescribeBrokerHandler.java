@@ -7,6 +7,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.peer.LevelHold;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,7 @@ final class DescribeBrokerHandler implements Handler<DescribeBroker, DescribeBro
     private final HostedPartitions hosted;
     private final ClusterDirectory directory;
     private final List<String> openPorts;
+    private final LevelHold hold;
     private final long startNanos = System.nanoTime();
 
     DescribeBrokerHandler(
@@ -27,7 +29,9 @@ final class DescribeBrokerHandler implements Handler<DescribeBroker, DescribeBro
             List<String> plugins,
             HostedPartitions hosted,
             ClusterDirectory directory,
-            List<String> openPorts) {
+            List<String> openPorts,
+            LevelHold hold) {
+        this.hold = hold;
         this.openPorts = openPorts;
         this.self = self;
         this.version = version;
@@ -52,7 +56,7 @@ final class DescribeBrokerHandler implements Handler<DescribeBroker, DescribeBro
                         .map(HostedPartition::replica)
                         .mapToLong(r -> r.log().sizeInBytes())
                         .sum(),
-                FeatureVersions.at(directory.level()),
+                FeatureVersions.withHold(directory.level(), hold),
                 openPorts));
     }
 }

@@ -1,6 +1,7 @@
 package io.gokafka.broker.request;
 
 import io.gokafka.api.request.Feature;
+import io.gokafka.broker.peer.LevelHold;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,15 @@ import java.util.Map;
 /** The feature level and Kafka's feature versions, as clients are told them: the range that this broker knows, and the version in use. */
 final class FeatureVersions {
     private FeatureVersions() {}
+
+    /** For {@code DescribeBroker}. Kafka's clients do not get the hold, as they expect the same features from every broker. */
+    static List<Feature> withHold(FeatureLevel used, LevelHold hold) {
+        List<Feature> features = at(used);
+        if (hold.holds(used)) {
+            features.add(new Feature(Feature.LEVEL_HOLD, 0, 1, 1));
+        }
+        return features;
+    }
 
     static List<Feature> at(FeatureLevel used) {
         List<Feature> features = new ArrayList<>();

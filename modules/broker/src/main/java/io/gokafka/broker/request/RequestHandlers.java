@@ -9,12 +9,14 @@ import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.peer.LevelHold;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.PartitionLeader;
 import io.gokafka.broker.security.quota.ClientQuotas;
@@ -36,7 +38,8 @@ public final class RequestHandlers {
             BrokerRemoval removal,
             BrokerSettings settings,
             List<String> plugins,
-            ConsensusLimits consensus) {
+            ConsensusLimits consensus,
+            LevelHold hold) {
         RequestRouter router = kernel.router();
         addPartitionHandlers(kernel, topics, BrokerConfig.from(settings.settings()), consensus);
         router.add(
@@ -47,7 +50,9 @@ public final class RequestHandlers {
                         plugins,
                         kernel.hosted(),
                         kernel.directory(),
-                        kernel.security().openPorts().all()));
+                        kernel.security().openPorts().all(),
+                        hold));
+        router.addBlocking(RaiseFeatureLevel.class, new RaiseLevelHandler(kernel)::raise);
         router.addBlocking(
                 DescribeReplicas.class,
                 (request, _) -> kernel.directory().report(request).toAnswer());

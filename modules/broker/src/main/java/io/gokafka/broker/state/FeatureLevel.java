@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /**
  * What brokers may write into replicated logs. A cluster uses the highest level that all of its brokers know: the metadata's leader raises
- * it once the last broker was upgraded, and it is never lowered.
+ * the level once the last broker was upgraded, unless a broker holds the level for an operator. The level is never lowered.
  *
  * <p>A new kind of record, or a new version of one, names the level that it needs ({@link StateRecord#needs}), and cannot be written
  * before ({@link StateMachine}). What a released level stands for never changes: the next change gets a level of its own.
@@ -60,6 +60,9 @@ public enum FeatureLevel {
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];
 
+    /** The first level of a cluster that several brokers found together. The cluster leaves this level within seconds. */
+    public static final FeatureLevel FOUNDING = OPERATIONS;
+
     private final int number;
 
     @SuppressWarnings("ImmutableEnumChecker") // all are made by Map.of
@@ -97,8 +100,8 @@ public enum FeatureLevel {
             throw new RequestException(
                     ErrorCode.UNSUPPORTED,
                     what + " need feature level " + needed.number + ", and the cluster uses level " + number
-                            + ", as one of its brokers is of an earlier version, or was until a moment ago:"
-                            + " upgrade all brokers, then try again");
+                            + ": upgrade all brokers, then try again. If hold-feature-level is set, also run"
+                            + " 'gokafka brokers raise-level'");
         }
     }
 

@@ -51,6 +51,7 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.partition.Room;
 import io.gokafka.broker.partition.TransactionCheck;
+import io.gokafka.broker.peer.LevelHold;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.request.ConsensusLimits;
@@ -176,7 +177,8 @@ public final class BrokerWorld implements AutoCloseable {
                 new BrokerRemoval(SELF, metadata, consensus, peers::topicsOf),
                 new BrokerSettings(SETTINGS, BrokerKeys.all()),
                 List.of(),
-                limits);
+                limits,
+                LevelHold.NONE);
         CoordinatorClock clock =
                 new CoordinatorClock(InstantSource.system(), () -> System.nanoTime() + groupsAhead.get());
         FeatureContext features = new FeatureContext(kernel); // no job of theirs is begun

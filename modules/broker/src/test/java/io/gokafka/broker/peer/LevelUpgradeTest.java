@@ -1,6 +1,8 @@
 package io.gokafka.broker.peer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
@@ -75,8 +77,12 @@ final class LevelUpgradeTest {
     }
 
     private LevelUpgrade start() {
+        return start(LevelHold.NONE);
+    }
+
+    private LevelUpgrade start(LevelHold hold) {
         Peers peers = new Peers(BrokerInfo.RAFT, new Other(), world.metadata::image);
-        return new LevelUpgrade(BrokerWorld.SELF, world.metadata, peers, Duration.ofMillis(5));
+        return new LevelUpgrade(BrokerWorld.SELF, world.metadata, peers, hold, Duration.ofMillis(5));
     }
 
     private void awaitRaised() {
@@ -97,6 +103,33 @@ final class LevelUpgradeTest {
             awaitRaised();
         }
         assertEquals(0, asked.get());
+    }
+
+    @Test
+    void theLeadersHoldKeepsTheLevel() {
+        world.join(OTHER);
+        try (LevelUpgrade _ = start(new LevelHold(true, false))) {
+            assertStaysBehind(Optional.of(says(OTHER, knows(NEWEST))));
+        }
+    }
+
+    @Test
+    void theHoldOfAnotherBrokerKeepsTheLevelUntilTheHoldEnds() {
+        world.join(OTHER);
+        try (LevelUpgrade _ = start()) {
+            Feature hold = new Feature(Feature.LEVEL_HOLD, 0, 1, 1);
+            assertStaysBehind(Optional.of(says(OTHER, List.of(knows(NEWEST).getFirst(), hold))));
+
+            other = Optional.of(says(OTHER, knows(NEWEST)));
+            awaitRaised();
+        }
+    }
+
+    @Test
+    void onlyTheFirstLevelOfANewClusterIsNotHeld() {
+        assertFalse(new LevelHold(true, true).holds(FeatureLevel.FOUNDING));
+        assertTrue(new LevelHold(true, false).holds(FeatureLevel.FOUNDING));
+        assertTrue(new LevelHold(true, true).holds(FeatureLevel.QUEUES));
     }
 
     @Test

@@ -32,6 +32,7 @@ final class BrokersListCommand implements Command {
             FeatureLevels levels = new FeatureLevels(client.brokers().describeAll(PATIENCE));
             output.show(invocation.out(), () -> table(cluster, levels), json -> json(json, cluster, levels));
             warnOfOpenPorts(invocation, levels.brokers());
+            noteHold(invocation, levels);
         }
         return ExitCode.OK;
     }
@@ -52,6 +53,16 @@ final class BrokersListCommand implements Command {
                     .terminal()
                     .err()
                     .println("Secure the cluster by: gokafka secure init --hosts HOST,...  (see docs/security.md)");
+        }
+    }
+
+    private static void noteHold(Invocation invocation, FeatureLevels levels) {
+        if (!levels.holders().isEmpty()) {
+            invocation
+                    .terminal()
+                    .err()
+                    .println("note: hold-feature-level is set on " + String.join(", ", levels.holders())
+                            + ", so only 'gokafka brokers raise-level' raises the feature level");
         }
     }
 
@@ -103,6 +114,9 @@ final class BrokersListCommand implements Command {
                     .field("leads", leads(cluster, broker))
                     .field("replicas", replicas(cluster, broker));
             levels.known(broker.id()).ifPresent(level -> json.field("knownFeatureLevel", level));
+            if (levels.holders().contains(broker.id().value())) {
+                json.name("holdsFeatureLevel").value(true);
+            }
             levels.brokers().stream()
                     .filter(told -> told.info().id().equals(broker.id())
                             && !told.openPorts().isEmpty())

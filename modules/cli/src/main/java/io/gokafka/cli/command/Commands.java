@@ -59,6 +59,7 @@ public final class Commands {
                     "brokers throttle", "[ID]", "show or change how fast partitions are copied to new replicas"),
             new CommandSpec("brokers balance", "", "show, plan, start or pause balance and repair; pin partitions"),
             new CommandSpec("brokers drain", "ID", "move leadership off a broker for its maintenance, or end that"),
+            new CommandSpec("brokers raise-level", "[LEVEL]", "finish an upgrade: raise a held feature level for good"),
             new CommandSpec("brokers remove", "ID", "decommission a broker, or cancel that"),
             new CommandSpec("links check", "", "show what a link would copy from another cluster, and what not"),
             new CommandSpec("links create", "NAME", "copy another cluster's topics here, with the same offsets"),
@@ -148,6 +149,7 @@ public final class Commands {
             case "brokers throttle" -> new BrokersThrottleCommand();
             case "brokers balance" -> new BrokersBalanceCommand();
             case "brokers drain" -> new BrokersDrainCommand();
+            case "brokers raise-level" -> new BrokersRaiseLevelCommand();
             case "brokers remove" -> new BrokersRemoveCommand();
             case "links check" -> new LinksCheckCommand();
             case "links create" -> new LinksCreateCommand();

@@ -22,6 +22,15 @@ record FeatureLevels(List<DescribeBroker.Result> brokers) {
                 .orElse(0);
     }
 
+    /** The ids of the brokers that keep the level from rising by itself. */
+    List<String> holders() {
+        return brokers.stream()
+                .filter(b -> b.feature(Feature.LEVEL_HOLD).isPresent())
+                .map(b -> b.info().id().value())
+                .sorted()
+                .toList();
+    }
+
     /** The highest level that a broker knows; empty when it did not answer. */
     Optional<Integer> known(BrokerId id) {
         return brokers.stream()

@@ -90,6 +90,7 @@ import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.PromoteTopics;
+import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RemoveBroker;
@@ -178,6 +179,9 @@ public final class Changes {
                                 .map(name -> "topic '" + cut(name, 255) + "'")
                                 .orElse("all topics")
                         + r.from().map(id -> " from " + id).orElse("") + (r.to().isEmpty() ? "" : " to " + r.to()));
+            case RaiseFeatureLevel r ->
+                Stream.of(trial(r.validateOnly()) + "raise the feature level to "
+                        + (r.level().isPresent() ? r.level().getAsInt() : "the highest level"));
             case RemoveBroker r -> Stream.of((r.cancel() ? "keep " : "remove ") + r.id());
             case AlterBalance r -> Stream.of(r.pause() ? "pause" : "start");
             case DrainBroker r -> Stream.of((r.cancel() ? "end the drain of " : "drain ") + r.id());

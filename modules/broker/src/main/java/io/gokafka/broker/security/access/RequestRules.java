@@ -46,6 +46,7 @@ import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
@@ -94,6 +95,7 @@ record RequestRules(TopicRules topics, FeatureRules features) {
             case ReassignPartition r -> who.change(cluster(ALTER), r);
             case AlterReplicationFactor r -> who.change(cluster(ALTER), r);
             case MoveReplicas r -> who.change(cluster(ALTER), r);
+            case RaiseFeatureLevel r -> who.change(cluster(ALTER), r);
             case RemoveBroker r -> who.change(cluster(ALTER), r);
             case AlterQuotas r -> who.change(cluster(ALTER_CONFIGS), r);
             case AlterThrottle r -> who.change(cluster(ALTER_CONFIGS), r);

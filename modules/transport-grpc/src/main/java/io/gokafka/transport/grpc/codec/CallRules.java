@@ -36,6 +36,7 @@ import io.gokafka.api.request.OpenShareState;
 import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.PromoteTopics;
+import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
@@ -91,6 +92,7 @@ final class CallRules {
             AlterSchemaConfig.class,
             AlterSchemaMode.class,
             CheckSchema.class,
+            RaiseFeatureLevel.class,
             RegisterSchema.class,
             ReportLeaders.class,
             WriteMarkers.class);

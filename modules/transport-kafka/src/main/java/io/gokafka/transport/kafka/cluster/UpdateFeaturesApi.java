@@ -1,13 +1,18 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Feature;
+import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
+import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
@@ -16,10 +21,7 @@ import org.apache.kafka.common.message.UpdateFeaturesResponseData.UpdatableFeatu
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/**
- * Nobody needs to raise a feature: the cluster uses each one as soon as all brokers know it. So what is asked for is the case already, can be
- * only tried, or is refused.
- */
+/** Raises {@code gokafka.level}. Kafka's own features follow that level, so a request can only name the versions that are in use. */
 final class UpdateFeaturesApi implements Api<UpdateFeaturesRequestData> {
     /** Until then there was a result for each feature, too. */
     private static final short ONE_RESULT_SINCE = 2;
@@ -55,19 +57,39 @@ final class UpdateFeaturesApi implements Api<UpdateFeaturesRequestData> {
         }
         List<Feature> known = requests.features();
         Optional<String> problem = request.featureUpdates().stream()
-                .flatMap(update -> problem(update, known, request.validateOnly()).stream())
+                .filter(update -> !update.feature().equals(Feature.LEVEL))
+                .flatMap(update -> problem(update, known).stream())
                 .findFirst();
-        UpdateFeaturesResponseData answer = new UpdateFeaturesResponseData();
         if (problem.isPresent()) {
-            answer.setErrorCode(Errors.INVALID_UPDATE_VERSION.code()).setErrorMessage(problem.get());
-        } else if (call.version() < ONE_RESULT_SINCE) {
+            return CompletableFuture.completedFuture(failed(Failure.of(ErrorCode.INVALID_REQUEST, problem.get())));
+        }
+        FeatureUpdateKey level = request.featureUpdates().find(Feature.LEVEL);
+        if (level == null || problem(level, known).isEmpty()) {
+            return CompletableFuture.completedFuture(done(request, call));
+        }
+        RaiseFeatureLevel raise =
+                new RaiseFeatureLevel(OptionalInt.of(level.maxVersionLevel()), request.validateOnly());
+        return Answers.map(requests.submit(raise, call.context()), _ -> done(request, call), UpdateFeaturesApi::failed);
+    }
+
+    private static UpdateFeaturesResponseData done(UpdateFeaturesRequestData request, Call call) {
+        UpdateFeaturesResponseData answer = new UpdateFeaturesResponseData();
+        if (call.version() < ONE_RESULT_SINCE) {
             request.featureUpdates()
                     .forEach(update -> answer.results().add(new UpdatableFeatureResult().setFeature(update.feature())));
         }
-        return CompletableFuture.completedFuture(answer);
+        return answer;
     }
 
-    private static Optional<String> problem(FeatureUpdateKey update, List<Feature> known, boolean validateOnly) {
+    private static UpdateFeaturesResponseData failed(Failure failure) {
+        Errors error = failure.code() == ErrorCode.INVALID_REQUEST
+                ? Errors.INVALID_UPDATE_VERSION
+                : KafkaErrors.admin(failure.code());
+        return new UpdateFeaturesResponseData().setErrorCode(error.code()).setErrorMessage(failure.message());
+    }
+
+    /** Empty when the update names the version that is in use. */
+    private static Optional<String> problem(FeatureUpdateKey update, List<Feature> known) {
         String name = update.feature();
         int wanted = update.maxVersionLevel();
         Optional<Feature> feature =
@@ -80,11 +102,10 @@ final class UpdateFeaturesApi implements Api<UpdateFeaturesRequestData> {
         }
         int used = feature.get().used();
         int newest = feature.get().newest();
-        if (wanted == used || (validateOnly && wanted > used && wanted <= newest)) {
+        if (wanted == used) {
             return Optional.empty();
         }
-        return Optional.of(name + " stays at " + used
-                + ": gokafka raises features by itself, as soon as all brokers of the"
-                + " cluster know them, and does not lower them. This broker knows " + name + " up to " + newest);
+        return Optional.of(name + " stays at " + used + ": this feature rises only with " + Feature.LEVEL
+                + ", and is never lowered. This broker knows " + name + " up to " + newest);
     }
 }

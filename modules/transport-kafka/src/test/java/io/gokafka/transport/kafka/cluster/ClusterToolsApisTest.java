@@ -101,10 +101,10 @@ class ClusterToolsApisTest {
     }
 
     @Test
-    void featureIsAtItsLevelOrCanOnlyBeTried() {
+    void aFeatureOfKafkaStaysAtItsVersionAlsoInADryRun() {
         assertEquals(Errors.NONE, update("group.version", 1, false));
         assertEquals(Errors.INVALID_UPDATE_VERSION, update("group.version", 2, false));
-        assertEquals(Errors.NONE, update("group.version", 2, true));
+        assertEquals(Errors.INVALID_UPDATE_VERSION, update("group.version", 2, true));
         assertEquals(Errors.INVALID_UPDATE_VERSION, update("group.version", 3, true));
         assertEquals(Errors.INVALID_UPDATE_VERSION, update("group.version", 0, false));
         assertEquals(Errors.INVALID_UPDATE_VERSION, update("transaction.version", 2, false));

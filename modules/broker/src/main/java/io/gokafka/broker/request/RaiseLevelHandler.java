@@ -1,0 +1,89 @@
+package io.gokafka.broker.request;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RaiseFeatureLevel;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.peer.LevelHold;
+import io.gokafka.broker.peer.LevelSurvey;
+import io.gokafka.broker.state.FeatureLevel;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Raises the feature level at an operator's request. The metadata's leader first asks every member which levels the member knows. */
+record RaiseLevelHandler(KernelServices kernel) {
+    private static final System.Logger LOG = System.getLogger(RaiseLevelHandler.class.getName());
+    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
+
+    /** Waits for this broker's metadata to show the level, so that the client's next request can use the level. */
+    RaiseFeatureLevel.Result raise(RaiseFeatureLevel request, RequestContext context) throws InterruptedException {
+        RaiseFeatureLevel.Result result;
+        try {
+            result = kernel.leader().apply(request, () -> raiseHere(request), context);
+        } catch (RequestException e) {
+            throw e.code() == ErrorCode.UNSUPPORTED
+                    ? refusal("the metadata's leader runs an earlier version. Upgrade all brokers first")
+                    : e;
+        }
+        if (!request.validateOnly()) {
+            kernel.metadata().await(image -> image.level().number() >= result.level(), SEEN_WITHIN);
+        }
+        return result;
+    }
+
+    private CompletableFuture<RaiseFeatureLevel.Result> raiseHere(RaiseFeatureLevel request) {
+        ClusterImage image = kernel.metadata().image();
+        LevelSurvey survey = survey(image);
+        int used = image.level().number();
+        int wanted = request.level().orElseGet(survey::highest);
+        check(used, wanted, survey);
+        RaiseFeatureLevel.Result result = new RaiseFeatureLevel.Result(used, wanted);
+        if (wanted == used || request.validateOnly()) {
+            return CompletableFuture.completedFuture(result);
+        }
+        return kernel.metadata()
+                .raiseLevel(FeatureLevel.used(wanted), image.brokers())
+                .thenApply(isRaised -> {
+                    if (!isRaised) {
+                        throw new RequestException(
+                                ErrorCode.UNAVAILABLE,
+                                "the brokers or the feature level have changed meanwhile; try again");
+                    }
+                    LOG.log(
+                            Level.INFO,
+                            "the cluster uses feature level {0} from now on, as an operator has asked",
+                            wanted);
+                    return result;
+                });
+    }
+
+    private LevelSurvey survey(ClusterImage image) {
+        try {
+            return LevelSurvey.take(kernel.self(), LevelHold.NONE, image, kernel.peers());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the request was given up");
+        }
+    }
+
+    private static void check(int used, int wanted, LevelSurvey survey) {
+        if (wanted < used) {
+            throw refusal("the cluster uses level " + used + ", and a level is never lowered");
+        }
+        if (wanted > survey.highest()) {
+            throw refusal("the brokers know levels up to " + survey.highest() + ", not " + wanted);
+        }
+        List<String> behind = survey.behind(wanted);
+        if (wanted > used && !behind.isEmpty()) {
+            throw refusal("every broker must know level " + wanted + ", but " + String.join(", ", behind)
+                    + ". Start each broker with the new version, or remove a broker that is gone for good");
+        }
+    }
+
+    private static RequestException refusal(String why) {
+        return new RequestException(ErrorCode.INVALID_REQUEST, "the feature level is unchanged: " + why);
+    }
+}
