@@ -24,8 +24,8 @@ final class MessageHandler {
         switch (message) {
             case RaftMessage.AppendEntries m -> append(from, m, payload);
             case RaftMessage.InstallSnapshot m -> install(from, m, payload);
-            case RaftMessage.AppendAck m -> ifMyTerm(m.term(), l -> l.onAck(from, m));
-            case RaftMessage.AppendNack m -> ifMyTerm(m.term(), l -> l.onNack(from, m));
+            case RaftMessage.AppendAck m -> answered(from, m.term(), l -> l.onAck(from, m));
+            case RaftMessage.AppendNack m -> answered(from, m.term(), l -> l.onNack(from, m));
             case RaftMessage.InstallAck m -> ifMyTerm(m.term(), l -> l.onInstallAck(from, m));
             case RaftMessage.VoteRequest m -> group.elections().onVoteRequest(from, m);
             case RaftMessage.VoteResponse m -> {
@@ -40,6 +40,21 @@ final class MessageHandler {
             case RaftMessage.Throttled m -> throttled(from, m);
             case RaftMessage.ThrottleDebt m -> context.options().throttle().told(from, m.bytes());
         }
+    }
+
+    /**
+     * A learner can answer after the leader has let it go: a replica that is opened again gets what was sent to the closed replica. That
+     * learner follows this leader, and so does not ask for the log.
+     */
+    private void answered(BrokerId from, long term, Consumer<LeaderState> action) {
+        ifMyTerm(term, leading -> {
+            if (leading.progressOf(from) == null && !context.logState().voters().contains(from)) {
+                context.peers().include(from);
+                leading.joined(from);
+            } else {
+                action.accept(leading);
+            }
+        });
     }
 
     /** Answers to a leader: of its term they are handled, of a later one they end its leadership (Raft, section 5.1). */

@@ -114,6 +114,21 @@ class LateFollowerTest {
         assertEquals(Optional.of(C), bench.replica().status().role().leader());
     }
 
+    @Test
+    void aLearnerThatIsOpenedAgainAndAnswersAnEarlierMessageIsFed() {
+        BrokerId learner = new BrokerId("learner");
+        Bench bench = leading();
+        bench.arrives(learner, new RaftMessage.LeaderQuery(1)).run();
+        bench.arrives(learner, new RaftMessage.Resign(TERM, true)).run();
+        long unanswered = bench.take(RaftMessage.AppendEntries.class).getLast().seq();
+        bench.sent.clear();
+
+        bench.arrives(learner, new RaftMessage.AppendNack(TERM, unanswered, 0)).run();
+
+        assertTrue(bench.shown.contains(learner));
+        assertTrue(bench.sent.stream().anyMatch(s -> s.to().equals(learner)));
+    }
+
     /** As one that was moved away while another led: nobody there would ever answer. */
     @Test
     void whoIsNoVoterAndNeverAnswersIsLetGoUntilItAsks() {
