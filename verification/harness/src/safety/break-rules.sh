@@ -126,7 +126,7 @@ with_patch() { # module, Class#method, changed files
         RunTest "${class#TEST-}" "${test#*#}" 2>>"$log") || echo "did not end"
 }
 
-jvm=$(sed -n 's:.*<test.jvm>\(.*\)</test.jvm>.*:\1:p' pom.xml)
+jvm=$(sed -n 's:.*<test.jvm>\(.*\)</test.jvm>.*:\1:p' pom.xml | sed 's/${test.compilers}//; s/"-D[^"]*"//')
 status=0
 echo "| rule | patch | test | result |"
 echo "| --- | --- | --- | --- |"

@@ -86,7 +86,7 @@ class HostilePayloadsTest {
         }
     }
 
-    /** 64 megabytes to two gigabytes in a block of a few bytes, or so it says: it is refused before the library believes it. */
+    /** 64 megabytes to two gigabytes in a block of a few bytes, or so it says: the size is refused before a buffer is allocated. */
     @ParameterizedTest
     @ValueSource(strings = {"8080802000", "ffffffff0700", "feffffff0f00"})
     void snappyBlockIsNotBelieved(String block) {
@@ -94,7 +94,10 @@ class HostilePayloadsTest {
         for (ByteBuffer payload : new ByteBuffer[] {ByteBuffer.wrap(bare), framed(bare)}) {
             InvalidBatchException refused = assertThrows(
                     InvalidBatchException.class, () -> RecordCodecs.decompress(Compression.SNAPPY, payload, 64 << 20));
-            assertTrue(String.valueOf(refused.getMessage()).contains("says that it unfolds to"), refused.toString());
+            assertTrue(
+                    String.valueOf(refused.getMessage())
+                            .matches(".*(says that it unfolds to|invalid uncompressed length) .*"),
+                    refused.toString());
         }
     }
 

@@ -35,7 +35,7 @@ public interface RecoveryRules extends HasCluster {
     /** Of two voters one is lost: the other leads when an operator tells it to, and has all that was acknowledged. */
     @Test
     default void aReplicaThatIsLeftGoesOnAloneWhenItIsToldTo() {
-        assumeTrue(world().provider().supportsLeadAlone(), "the consensus declares that it cannot lead alone");
+        assumeTrue(world().provider().supportsLeadAlone(), "needs a consensus that can lead alone");
         world().start(1, 2);
         List<TestReplica> replicas = world().openGroup(TestCluster.ids(2), TestCluster.id(1), TestCluster.id(2));
         TestReplica lost = TestCluster.leader(replicas);
@@ -60,7 +60,7 @@ public interface RecoveryRules extends HasCluster {
     /** One that was taken for lost comes back, and knows of commits that the group went on without: it says so, and can be filled anew. */
     @Test
     default void aReplicaThatTheGroupWentOnWithoutFailsAndKeepsItsLog() {
-        assumeTrue(world().provider().supportsLeadAlone(), "the consensus declares that it cannot lead alone");
+        assumeTrue(world().provider().supportsLeadAlone(), "needs a consensus that can lead alone");
         List<TestReplica> replicas = world().startThree();
         TestReplica lost = TestCluster.leader(replicas);
         List<String> values = commitSome(lost, 10);

@@ -182,7 +182,7 @@ public interface InspectionRules extends HasStorage {
 
     private StorageInspection inspection() {
         Optional<StorageInspection> inspection = world().provider().inspect(world().context());
-        assumeTrue(inspection.isPresent(), "this storage cannot be inspected");
+        assumeTrue(inspection.isPresent(), "needs a storage that can be inspected");
         return inspection.orElseThrow();
     }
 

@@ -32,7 +32,7 @@ public interface RewriteRules extends HasStorage {
     }
 
     private PartitionLog filled(int entries) {
-        assumeTrue(world().storage().canCompact(), "this storage does not compact");
+        assumeTrue(world().storage().canCompact(), "needs a storage that can compact");
         world().fill(1, entries);
         return world().log();
     }
@@ -48,7 +48,7 @@ public interface RewriteRules extends HasStorage {
 
     @Test
     default void aStorageThatCannotCompactSaysSo() {
-        assumeTrue(!world().storage().canCompact(), "this storage compacts");
+        assumeTrue(!world().storage().canCompact(), "needs a storage that cannot compact");
         world().fill(1, 40);
         PartitionLog log = world().log();
         assertThrows(UnsupportedOperationException.class, () -> rewriteSealed(log, keeping(offset -> true)));
@@ -97,7 +97,7 @@ public interface RewriteRules extends HasStorage {
 
     @Test
     default void holesThatMeetBecomeOneButNeverOverTheEndOfATerm() {
-        assumeTrue(world().storage().canCompact(), "this storage does not compact");
+        assumeTrue(world().storage().canCompact(), "needs a storage that can compact");
         for (int term = 1; term <= 3; term++) {
             world().fill(term, 30);
         }
@@ -116,7 +116,7 @@ public interface RewriteRules extends HasStorage {
 
     @Test
     default void entriesWithoutOffsetsStay() {
-        assumeTrue(world().storage().canCompact(), "this storage does not compact");
+        assumeTrue(world().storage().canCompact(), "needs a storage that can compact");
         for (int term = 1; term <= 20; term++) {
             world().append(Batches.control(Batches.TIME, term));
             world().fill(term, 5);
@@ -138,7 +138,7 @@ public interface RewriteRules extends HasStorage {
 
     @Test
     default void aPartOfABatchMayStay() {
-        assumeTrue(world().storage().canCompact(), "this storage does not compact");
+        assumeTrue(world().storage().canCompact(), "needs a storage that can compact");
         for (int i = 0; i < 40; i++) {
             world().append(Batches.of(1, "a" + i, "b" + i));
         }
@@ -224,7 +224,7 @@ public interface RewriteRules extends HasStorage {
 
     @Test
     default void aLogThatWasTruncatedWithinItsFirstHoleIsRewritten() {
-        assumeTrue(world().storage().canCompact(), "this storage does not compact");
+        assumeTrue(world().storage().canCompact(), "needs a storage that can compact");
         world().append(Batches.hole(1, 1, 1), Batches.hole(1, 5, 5)); // in one piece
         world().log().dropPrefix(4);
         world().log().truncateSuffix(5);

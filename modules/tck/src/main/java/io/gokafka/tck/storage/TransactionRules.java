@@ -53,7 +53,7 @@ public interface TransactionRules extends HasStorage {
 
     @Test
     default void whatStaysOfATransactionIsStillPartOfItAndMarkersMayGo() {
-        assumeTrue(world().storage().canCompact(), "this storage does not compact");
+        assumeTrue(world().storage().canCompact(), "needs a storage that can compact");
         fill(45);
         long end = world().log().segments().getLast().firstIndex() - 1;
         assertTrue(world().log().rewrite(1, end, filter()));

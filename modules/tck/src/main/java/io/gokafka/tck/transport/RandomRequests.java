@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -55,6 +56,7 @@ public final class RandomRequests {
             Map.entry(
                     OptionalLong.class,
                     () -> isPresent() ? OptionalLong.of(number(Long.MAX_VALUE)) : OptionalLong.empty()),
+            Map.entry(OptionalInt.class, () -> isPresent() ? OptionalInt.of(below(100)) : OptionalInt.empty()),
             Map.entry(Duration.class, () -> Duration.ofMillis(1L + below(100_000))),
             Map.entry(UUID.class, () -> new UUID(number(Long.MAX_VALUE), number(Long.MAX_VALUE))),
             Map.entry(BrokerId.class, () -> new BrokerId("node" + below(100))),

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -102,13 +103,16 @@ public final class Derivation {
             return repeated(type, field);
         }
         if (!descriptor.hasPresence()) {
-            if (raw == Optional.class || raw == OptionalLong.class) {
+            if (raw == Optional.class || raw == OptionalInt.class || raw == OptionalLong.class) {
                 throw field.cannotHold(type, "make the field optional");
             }
             return Slots.plain(descriptor, value(type, field));
         }
         if (raw == Optional.class) {
             return Slots.optional(descriptor, value(argument(type, 0), field));
+        }
+        if (raw == OptionalInt.class) {
+            return Slots.optionalInt(descriptor, value(Integer.class, field));
         }
         if (raw == OptionalLong.class) {
             return Slots.optionalLong(descriptor, value(Long.class, field));

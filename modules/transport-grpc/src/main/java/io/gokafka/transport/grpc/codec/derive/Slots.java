@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -50,6 +51,12 @@ final class Slots {
     static Slot optional(FieldDescriptor field, Conversion content) {
         Conversion unwrap = new Conversion(value -> ((Optional<?>) value).orElseThrow(), Optional::of);
         return unsetFor(Optional.empty(), field, unwrap.then(content));
+    }
+
+    static Slot optionalInt(FieldDescriptor field, Conversion content) {
+        Conversion unwrap =
+                new Conversion(value -> ((OptionalInt) value).orElseThrow(), value -> OptionalInt.of((Integer) value));
+        return unsetFor(OptionalInt.empty(), field, unwrap.then(content));
     }
 
     static Slot optionalLong(FieldDescriptor field, Conversion content) {

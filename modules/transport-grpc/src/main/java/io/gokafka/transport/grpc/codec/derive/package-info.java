@@ -11,7 +11,7 @@
  *   <tr><td>{@code int}, {@code long}<td>an {@code optional} number: -1 is not set
  *   <tr><td>an enum<td>an enum {@code GroupState} with constants such as {@code GROUP_STATE_EMPTY}; or a string in upper or lower case
  *   <tr><td>a record<td>a message
- *   <tr><td>{@code Optional}, {@code OptionalLong}<td>an {@code optional} field, or a message field
+ *   <tr><td>{@code Optional}, {@code OptionalInt}, {@code OptionalLong}<td>an {@code optional} field, or a message field
  *   <tr><td>{@code List}, {@code Set}<td>a {@code repeated} field
  *   <tr><td>{@code Map}<td>a {@code map}; or repeated messages with two fields, key and value; or repeated messages with the components of both
  *   <tr><td>a list, set or optional inside a list or optional<td>a message with one field
