@@ -33,6 +33,8 @@ public final class BrokerNode {
     private final int kafka;
     private final List<String> settings;
     private Map<String, String> environment = ENVIRONMENT;
+    private List<String> flags = List.of();
+    private Image image = Image.built();
     private @Nullable SmallDisk disk;
     private @Nullable Process process;
 
@@ -56,6 +58,21 @@ public final class BrokerNode {
     /** From the next start on, the broker has the launcher's own heap and compilers, as a test that measures needs. */
     public void useLaunchersOptions() {
         environment = Map.of();
+    }
+
+    /** From the next start on, the broker runs another version. */
+    public void use(Image version) {
+        image = version;
+    }
+
+    /** From the next start on, the broker takes logins beside plain clients. The folder is that of {@code secure init}. */
+    void allowLogins(Path secure) {
+        flags = List.of("--config", secure.resolve("broker.properties").toString(), "--set", "security=allowed");
+    }
+
+    /** The broker's data directory. */
+    public Path data() {
+        return directory.resolve(id);
     }
 
     public String id() {
@@ -91,18 +108,21 @@ public final class BrokerNode {
     public void start(List<String> command, String... more) throws IOException {
         List<String> args = new ArrayList<>(command);
         args.addAll(List.of("--id", id, "--grpc-addr", grpc(), "--raft-addr", "127.0.0.1:" + raft));
-        args.addAll(List.of(
-                "--http-addr", http(), "--data-dir", directory.resolve(id).toString()));
-        args.addAll(List.of("--set", "kafka-addr=" + kafka(), "--set", "founding-wait=0ms"));
+        args.addAll(List.of("--http-addr", http(), "--data-dir", data().toString()));
+        args.addAll(List.of("--set", "kafka-addr=" + kafka()));
+        if (image.hasSetting("founding-wait")) {
+            args.addAll(List.of("--set", "founding-wait=0ms"));
+        }
         if (STORAGE != null && settings.stream().noneMatch(s -> s.startsWith("storage="))) {
             args.addAll(List.of("--set", "storage=" + STORAGE));
         }
-        if (settings.stream().noneMatch(s -> s.startsWith("balance-delay="))) {
+        if (image.hasSetting("balance-delay") && settings.stream().noneMatch(s -> s.startsWith("balance-delay="))) {
             args.addAll(List.of("--set", "balance-delay=1h")); // tests look up a leader once, and then talk to it
         }
         settings.forEach(s -> args.addAll(List.of("--set", s)));
+        args.addAll(flags);
         args.addAll(List.of(more));
-        ProcessBuilder builder = Image.built().builder(directory, environment, args.toArray(String[]::new));
+        ProcessBuilder builder = image.builder(directory, environment, args.toArray(String[]::new));
         if (disk != null) {
             builder.command(disk.wrap(builder.command()));
         }

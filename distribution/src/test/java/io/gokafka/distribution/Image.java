@@ -39,6 +39,20 @@ public final class Image {
         return new Image(launcher);
     }
 
+    /** Runs {@code secure init} in a folder, and returns the folder that the command has made. */
+    public Path secureInit(Path folder) throws IOException, InterruptedException {
+        Result result = run(folder, Map.of(), "secure", "init");
+        if (result.exit() != 0) {
+            throw new IOException(result.toString());
+        }
+        return folder.resolve("secure");
+    }
+
+    /** Whether the image's brokers take a setting. An earlier version refuses the settings of later versions. */
+    public boolean hasSetting(String key) throws IOException {
+        return text(launcher.resolveSibling("../conf/gokafka.properties")).contains("#" + key + "=");
+    }
+
     /** Runs a command to its end. */
     public Result run(Path workDir, Map<String, String> environment, String... args)
             throws IOException, InterruptedException {

@@ -1,7 +1,10 @@
 package io.gokafka.distribution;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import java.io.IOException;
@@ -11,7 +14,9 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -93,6 +98,18 @@ public final class TestCluster implements AutoCloseable {
         login = Optional.of(properties);
     }
 
+    /** Makes the present brokers take logins beside plain clients, and {@link #connect} log in. The folder is that of {@code secure init}. */
+    public void allowLogins(Path secure) {
+        nodes.forEach(node -> node.allowLogins(secure));
+        logInWith(secure.resolve("client.properties"));
+    }
+
+    /** Logs in as another user than {@link #connect} does. */
+    public GokafkaClient connectAs(String user, String password) {
+        ClientSecurity security = ClientSecurity.trusting(login.orElseThrow().resolveSibling("ca.pem"));
+        return GokafkaClient.connect(ClientConfig.of(bootstrap()).withSecurity(security.withPassword(user, password)));
+    }
+
     public void awaitReady(BrokerNode node) {
         Await.until(() -> node.id() + " is ready:\n" + node.logText() + node.threads(), PATIENCE, () -> {
             if (!node.isRunning()) {
@@ -100,6 +117,28 @@ public final class TestCluster implements AutoCloseable {
             }
             return node.isReady();
         });
+    }
+
+    /** Waits until all replicas of a broker are in sync. */
+    public void awaitInSync(BrokerNode node) {
+        Await.until(
+                () -> node.id() + " is in sync:\n" + node.logText(),
+                PATIENCE,
+                () -> node.status("/health/in-sync") == 200);
+    }
+
+    /** Runs a command of the built image against this cluster, with the login of {@link #connect}. */
+    public Image.Result attempt(String... args) throws IOException, InterruptedException {
+        Map<String, String> environment = new HashMap<>(Map.of("GOKAFKA_BOOTSTRAP_SERVER", bootstrap()));
+        login.ifPresent(file -> environment.put("GOKAFKA_COMMAND_CONFIG", file.toString()));
+        return Image.built().run(Path.of("").toAbsolutePath(), environment, args);
+    }
+
+    /** The output of a command that must succeed. */
+    public String run(String... args) throws IOException, InterruptedException {
+        Image.Result result = attempt(args);
+        assertEquals(0, result.exit(), () -> String.join(" ", args) + ": " + result);
+        return result.out();
     }
 
     public void awaitVoters(int count) {

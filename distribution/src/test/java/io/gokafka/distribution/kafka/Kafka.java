@@ -53,6 +53,10 @@ final class Kafka {
         this.cluster = cluster;
     }
 
+    static Kafka of(TestCluster cluster) {
+        return new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));
+    }
+
     String bootstrap() {
         return bootstrap;
     }

@@ -3,19 +3,25 @@ package io.gokafka.distribution.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Each released HTTP route is still served. The requests name nothing that exists, so they change nothing. */
 @ExtendWith(KafkaCluster.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class ReleasedRoutesIT {
     private final Web web;
 
@@ -39,6 +45,30 @@ class ReleasedRoutesIT {
         for (String route : List.of("GET /nothing", "GET /api/v1/nothing", "PUT /api/v1/topics", "POST /cluster")) {
             assertTrue(isUnknown(route), route);
         }
+    }
+
+    /** On a broker of its own, because some routes change the whole registry. */
+    @Test
+    void routesOfTheRegistryStay(@TempDir Path folder) throws Exception {
+        List<String> neverServed = List.of("GET /nothing", "PUT /subjects");
+        List<String> routes = new ArrayList<>(neverServed);
+        routes.addAll(Files.readAllLines(Path.of("src/test/resources/released/registry-routes.txt")));
+        List<String> unknown = new ArrayList<>();
+        try (RegistryCluster registry = RegistryCluster.start(folder, 1);
+                HttpClient client = HttpClient.newHttpClient()) {
+            for (String route : routes) {
+                String[] words = route.replace("*", "1").split(" ");
+                HttpResponse<String> answer = client.send(
+                        HttpRequest.newBuilder(URI.create(registry.urls() + words[1]))
+                                .method(words[0], HttpRequest.BodyPublishers.noBody())
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
+                if (answer.statusCode() == 405 || answer.body().contains("has no route")) {
+                    unknown.add(route);
+                }
+            }
+        }
+        assertEquals(neverServed, unknown, "programs may use the released routes; add beside them instead");
     }
 
     /** A served route answers 404 too, when the topic or group is missing. Only the words differ. */

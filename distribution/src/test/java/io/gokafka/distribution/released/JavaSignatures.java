@@ -1,5 +1,7 @@
 package io.gokafka.distribution.released;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
@@ -12,12 +14,16 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +42,38 @@ final class JavaSignatures {
                 .filter(export -> !export.isQualified())
                 .map(ModuleDescriptor.Exports::source)
                 .collect(Collectors.toSet());
+        return typesOf(module, packages, sample.getClassLoader());
+    }
+
+    /** The public types of sources that need only this class path. The types need the output folder for as long as they are used. */
+    static List<Class<?>> compiledFrom(Path sources, Path output) throws IOException, ClassNotFoundException {
+        String classes = output.resolve("classes").toString();
+        Path jar = output.resolve("compiled.jar");
+        try (Stream<Path> files = Files.walk(sources)) {
+            run(
+                    "javac",
+                    Stream.concat(
+                            Stream.of("-proc:none", "-d", classes, "-cp", System.getProperty("java.class.path")),
+                            files.map(Path::toString).filter(name -> name.endsWith(".java"))));
+        }
+        run("jar", Stream.of("--create", "--file", jar.toString(), "-C", classes, "."));
+        ModuleReference module = ModuleFinder.of(jar).findAll().iterator().next();
+        return typesOf(module, module.descriptor().packages(), new URLClassLoader(new URL[] {
+            jar.toUri().toURL()
+        }));
+    }
+
+    private static void run(String tool, Stream<String> arguments) {
+        assertEquals(
+                0,
+                ToolProvider.findFirst(tool)
+                        .orElseThrow()
+                        .run(System.out, System.err, arguments.toArray(String[]::new)),
+                tool);
+    }
+
+    private static List<Class<?>> typesOf(ModuleReference module, Set<String> packages, ClassLoader loader)
+            throws IOException, ClassNotFoundException {
         List<Class<?>> types = new ArrayList<>();
         try (ModuleReader reader = module.open();
                 Stream<String> files = reader.list()) {
@@ -44,7 +82,7 @@ final class JavaSignatures {
                 String name =
                         file.substring(0, file.length() - ".class".length()).replace('/', '.');
                 if (packages.contains(name.substring(0, name.lastIndexOf('.')))) {
-                    types.add(Class.forName(name, false, sample.getClassLoader()));
+                    types.add(Class.forName(name, false, loader));
                 }
             }
         }

@@ -8,6 +8,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.Image;
+import io.gokafka.faultydisk.FaultyDisk;
 import io.gokafka.tck.consensus.FreePorts;
 import io.gokafka.transport.grpc.proto.CommonProto;
 import java.io.IOException;
@@ -20,7 +21,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -34,6 +37,14 @@ class ReleasedIT {
 
     private static final Pattern COMPLETED_FLAG = Pattern.compile("__gokafka_in ([a-z -]+)' -l (\\S+)");
     private static final Pattern DOCUMENTED_SETTING = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
+
+    private static List<Class<?>> typesOfTestBroker = List.of();
+
+    /** {@code gokafka-test} contains the image, so Maven builds that module after this one. */
+    @BeforeAll
+    static void compileTestBroker(@TempDir Path classes) throws Exception {
+        typesOfTestBroker = JavaSignatures.compiledFrom(Path.of("../modules/test/src/main/java"), classes);
+    }
 
     @Test
     void javaSignaturesStay() throws Exception {
@@ -80,8 +91,9 @@ class ReleasedIT {
     }
 
     private static List<Class<?>> exportedTypes() throws Exception {
-        List<Class<?>> types = new ArrayList<>();
-        for (Class<?> sample : List.of(BrokerId.class, GokafkaClient.class, BrokerConfig.class, FreePorts.class)) {
+        List<Class<?>> types = new ArrayList<>(typesOfTestBroker);
+        for (Class<?> sample :
+                List.of(BrokerId.class, GokafkaClient.class, BrokerConfig.class, FreePorts.class, FaultyDisk.class)) {
             types.addAll(JavaSignatures.exportedWith(sample));
         }
         return types;

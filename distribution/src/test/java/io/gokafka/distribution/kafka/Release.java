@@ -1,0 +1,45 @@
+package io.gokafka.distribution.kafka;
+
+import io.gokafka.api.request.Feature;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.distribution.Image;
+import io.gokafka.distribution.TestCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Assumptions;
+
+/** The released versions, one for each data format. */
+enum Release {
+    FORMAT_1("d6be0141", 0),
+    FORMAT_2("183149f9", 6),
+    FORMAT_3("e7fc85e5", 11);
+
+    private final String commit;
+
+    /** The highest feature level that the version knows. */
+    final int level;
+
+    Release(String commit, int level) {
+        this.commit = commit;
+        this.level = level;
+    }
+
+    /** The version's image. Without the image the test is skipped. */
+    Image image() {
+        Path launcher = Path.of("target/released", commit, "bin/gokafka").toAbsolutePath();
+        Assumptions.assumeTrue(
+                Files.exists(launcher), "needs an earlier version: distribution/src/test/released.sh " + commit);
+        return Image.startedBy(launcher);
+    }
+
+    /** The feature level that a cluster uses, as its brokers say. */
+    static int levelOf(TestCluster cluster) {
+        try (GokafkaClient client = cluster.connect()) {
+            return client.brokers().describeAll(Kafka.PATIENCE).stream()
+                    .mapToInt(broker ->
+                            broker.feature(Feature.LEVEL).map(Feature::used).orElse(0))
+                    .min()
+                    .orElseThrow();
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package io.gokafka.distribution.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.request.Feature;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.distribution.Await;
+import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.Image;
+import io.gokafka.distribution.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * This version opens the data directories that the released versions have written. Each directory has one sample from before an orderly stop,
+ * and one sample from before a SIGKILL. With {@code -Dgokafka.release=true}, the released version first writes each directory that is missing.
+ */
+@Tag("ci")
+class ReleasedDataIT {
+    private static final Path STORED = Path.of("src/test/resources/released/data");
+
+    /** The directories get older with each run, and nothing in them may expire. */
+    private static final List<String> NO_EXPIRY =
+            List.of("retention-time=none", "offsets-retention=3650d", "transactional-id-expiration=3650d");
+
+    @TempDir
+    private Path folder;
+
+    @TempDir
+    private static Path keys;
+
+    @BeforeAll
+    static void makeKeys() throws Exception {
+        Image.built().secureInit(keys);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FORMAT_1, file, jgroups",
+        "FORMAT_1, rocksdb, jgroups",
+        "FORMAT_2, file, jgroups",
+        "FORMAT_2, rocksdb, jgroups",
+        "FORMAT_3, file, jgroups",
+        "FORMAT_3, rocksdb, jgroups",
+        "FORMAT_3, file, jgroups-raft"
+    })
+    void allStateIsThereAndWorkGoesOn(Release release, String storage, String consensus) throws Exception {
+        Path archive = archive(release, storage, consensus);
+        if (Boolean.getBoolean("gokafka.release") && !Files.exists(archive)) {
+            try (Brokers brokers = new Brokers(folder.resolve("written"), release, storage, consensus)) {
+                brokers.writeTo(archive);
+            }
+        }
+        try (Brokers brokers = new Brokers(folder, release, storage, consensus)) {
+            brokers.open(archive);
+            brokers.awaitNewestLevel();
+            brokers.samples().getLast().check();
+            brokers.samples().getLast().resume();
+
+            // This version also opens what this version has made of the directory.
+            brokers.cluster.node(0).kill();
+            brokers.cluster.startAll();
+            brokers.samples().getFirst().check();
+        }
+    }
+
+    @Test
+    void aHeldLevelRisesOnlyByACommand() throws Exception {
+        try (Brokers brokers = new Brokers(folder, Release.FORMAT_2, "file", "jgroups")) {
+            TestCluster cluster = brokers.cluster;
+            brokers.open(archive(Release.FORMAT_2, "file", "jgroups"), "--set", "hold-feature-level=true");
+            Await.until(
+                    "the hold is logged",
+                    Kafka.PATIENCE,
+                    () -> cluster.node(0).logText().contains("hold-feature-level is set on node1"));
+            assertTrue(cluster.attempt("brokers", "list").err().contains("hold-feature-level is set on node1"));
+            assertRefused("raise-level", cluster.attempt("brokers", "drain", "node1"));
+            assertRefused("never lowered", cluster.attempt("brokers", "raise-level", "5"));
+            assertRefused("not 999", cluster.attempt("brokers", "raise-level", "999"));
+            assertEquals(
+                    "would raise the feature level from 6 to 8\n",
+                    cluster.run("brokers", "raise-level", "8", "--dry-run"));
+
+            BrokerNode second = cluster.add();
+            BrokerNode third = cluster.add();
+            cluster.allowLogins(keys.resolve("secure"));
+            second.start("--join-addr", cluster.node(0).grpc());
+            third.start("--join-addr", cluster.node(0).grpc());
+            cluster.nodes().forEach(cluster::awaitReady);
+            cluster.awaitVoters(3);
+            third.kill();
+            assertRefused("node3 does not answer", cluster.attempt("brokers", "raise-level"));
+            third.start();
+            cluster.awaitReady(third);
+            assertEquals(6, Release.levelOf(cluster));
+
+            try (Admin admin = Kafka.of(cluster).admin()) {
+                var update = Map.of(Feature.LEVEL, new FeatureUpdate((short) 7, FeatureUpdate.UpgradeType.UPGRADE));
+                Await.until(
+                        "the leader reaches node3 again",
+                        Kafka.PATIENCE,
+                        () -> cluster.attempt("brokers", "raise-level", "--dry-run")
+                                        .exit()
+                                == 0);
+                Kafka.get(admin.updateFeatures(update, new UpdateFeaturesOptions())
+                        .all());
+            }
+            assertTrue(cluster.run("brokers", "raise-level", "-b", second.grpc())
+                    .startsWith("raised the feature level from 7 to "));
+            brokers.awaitNewestLevel();
+            assertTrue(cluster.run("brokers", "raise-level").endsWith(" already\n"));
+        }
+    }
+
+    private static void assertRefused(String why, Image.Result result) {
+        assertEquals(1, result.exit(), result::toString);
+        assertTrue(result.err().contains(why), result::toString);
+    }
+
+    private static Path archive(Release release, String storage, String consensus) {
+        return STORED.resolve(
+                String.join("-", release.name().toLowerCase(Locale.ROOT).replace('_', '-'), storage, consensus)
+                        + ".tar.gz");
+    }
+
+    private static void tar(String... arguments) throws Exception {
+        Child.Result result = Child.run(
+                "",
+                Map.of(),
+                Stream.concat(Stream.of("tar"), Stream.of(arguments)).toList());
+        assertEquals(0, result.exit(), result.output());
+    }
+
+    /** One broker, and a second cluster of one broker as the source of its links. */
+    private static final class Brokers implements AutoCloseable {
+        private final Path root;
+        private final Release release;
+        private final TestCluster cluster;
+        private final Optional<TestCluster> source;
+
+        Brokers(Path root, Release release, String storage, String consensus) throws IOException {
+            this.root = root;
+            this.release = release;
+            cluster = new TestCluster(
+                    Files.createDirectories(root.resolve("cluster")), "storage=" + storage, "consensus=" + consensus);
+            source = release.level >= SampleData.LINKS && consensus.equals("jgroups")
+                    ? Optional.of(
+                            new TestCluster(Files.createDirectories(root.resolve("source")), "storage=" + storage))
+                    : Optional.empty();
+        }
+
+        private List<TestCluster> all() {
+            return Stream.concat(Stream.of(cluster), source.stream()).toList();
+        }
+
+        List<SampleData> samples() {
+            return Stream.of("stopped", "killed")
+                    .map(name -> new SampleData(cluster, name, release.level, source))
+                    .toList();
+        }
+
+        void writeTo(Path archive) throws Exception {
+            for (TestCluster each : all()) {
+                each.add("retention-time=none").use(release.image());
+            }
+            if (release.level >= SampleData.USERS) {
+                cluster.allowLogins(release.image().secureInit(root));
+            }
+            for (TestCluster each : all()) {
+                each.startAll();
+            }
+            Await.until("the level is raised", Kafka.PATIENCE, () -> Release.levelOf(cluster) == release.level);
+            samples().getFirst().write();
+            cluster.node(0).stop();
+            cluster.startAll();
+            samples().getLast().write();
+            close();
+            Files.createDirectories(STORED);
+            // The brokers' and RocksDB's own logs name the machine. Certificates expire.
+            tar(
+                    "-czf",
+                    archive.toString(),
+                    "--owner=0",
+                    "--group=0",
+                    "--exclude=node1.log",
+                    "--exclude=LOG*",
+                    "--exclude=secure",
+                    "-C",
+                    root.toString(),
+                    ".");
+        }
+
+        void open(Path archive, String... flags) throws Exception {
+            tar("-xzf", archive.toString(), "-C", root.toString());
+            for (TestCluster each : all()) {
+                each.add(NO_EXPIRY.toArray(String[]::new));
+            }
+            cluster.allowLogins(keys.resolve("secure"));
+            for (TestCluster each : all()) {
+                each.node(0).start(flags);
+            }
+            all().forEach(each -> each.awaitReady(each.node(0)));
+        }
+
+        void awaitNewestLevel() {
+            Await.until(
+                    "the level is raised",
+                    Kafka.PATIENCE,
+                    () -> Release.levelOf(cluster) == FeatureLevel.NEWEST.number());
+        }
+
+        @Override
+        public void close() {
+            all().forEach(TestCluster::close);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.gokafka.distribution.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.distribution.Await;
+import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.Image;
+import io.gokafka.distribution.TestCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A cluster of a released version is upgraded with its feature level held, rolled back, and upgraded for good. Each change goes broker by broker,
+ * while a producer writes. The cluster has both storages, so the rollback fails when any plugin has written what the released version cannot read.
+ */
+class RollingUpgradeIT {
+    private static final String[] HOLD = {"--set", "hold-feature-level=true"};
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    @Tag("ci")
+    void theLatestReleaseIsUpgradedAndRolledBack() throws Exception {
+        upgradeAndRollBack(Release.FORMAT_3, "jgroups");
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({"FORMAT_3, jgroups-raft", "FORMAT_2, jgroups", "FORMAT_1, jgroups"})
+    void otherClustersAreUpgradedAndRolledBack(Release release, String consensus) throws Exception {
+        upgradeAndRollBack(release, consensus);
+    }
+
+    private void upgradeAndRollBack(Release release, String consensus) throws Exception {
+        Image released = release.image();
+        try (TestCluster cluster = new TestCluster(folder, "consensus=" + consensus);
+                TestCluster other = new TestCluster(Files.createDirectory(folder.resolve("source")))) {
+            for (String storage : List.of("file", "rocksdb", "file")) {
+                cluster.add("storage=" + storage).use(released);
+            }
+            if (release.level >= SampleData.USERS) {
+                cluster.allowLogins(released.secureInit(folder));
+            }
+            cluster.startAll();
+            other.add();
+            other.startAll();
+            Await.until("the level is raised", Kafka.PATIENCE, () -> Release.levelOf(cluster) == release.level);
+            Optional<TestCluster> source = Optional.of(other).filter(_ -> consensus.equals("jgroups"));
+            SampleData before = new SampleData(cluster, "before", release.level, source);
+            SampleData held = new SampleData(cluster, "held", release.level, source);
+            before.write();
+            Kafka kafka = Kafka.of(cluster);
+            try (SteadyProducer producer = new SteadyProducer(kafka, kafka.topic(3))) {
+                roll(cluster, Image.built(), HOLD);
+                before.check();
+                held.write();
+                assertEquals(release.level, Release.levelOf(cluster));
+
+                roll(cluster, released);
+                before.check();
+                held.check();
+                held.resume();
+
+                roll(cluster, Image.built(), HOLD);
+                Await.until(
+                        "the level can be raised",
+                        Kafka.PATIENCE,
+                        () -> cluster.attempt("brokers", "raise-level").exit() == 0);
+                Await.until(
+                        "the level is raised",
+                        Kafka.PATIENCE,
+                        () -> Release.levelOf(cluster) == FeatureLevel.NEWEST.number());
+                before.resume();
+                assertEquals(producer.finish(), producer.stored(kafka));
+            }
+            cluster.nodes().forEach(RollingUpgradeIT::assertNoRepair);
+        }
+    }
+
+    /** The last broker is killed, so that the next version finds an unfinished journal. */
+    private static void roll(TestCluster cluster, Image version, String... flags) throws Exception {
+        for (BrokerNode node : cluster.nodes()) {
+            if (node.equals(cluster.nodes().getLast())) {
+                node.kill();
+            } else {
+                node.stop();
+            }
+            node.use(version);
+            node.start(flags);
+            cluster.awaitReady(node);
+            awaitAllInSync(cluster);
+        }
+    }
+
+    /** The first releases lack {@code /health/in-sync}. */
+    private static void awaitAllInSync(TestCluster cluster) {
+        try (GokafkaClient client = cluster.connect()) {
+            Await.until(
+                    "all replicas are in sync",
+                    Kafka.PATIENCE,
+                    () -> client.brokers().cluster().topics().stream()
+                            .flatMap(topic -> topic.partitions().stream())
+                            .allMatch(partition -> partition.leader().isPresent()
+                                    && partition.available().containsAll(partition.replicas())));
+        }
+    }
+
+    /** A broker copies a log that it cannot read from the other brokers, and clients would notice nothing. */
+    private static void assertNoRepair(BrokerNode node) {
+        Pattern trouble = Pattern.compile(" ERROR | SEVERE |damaged|set aside");
+        assertEquals(
+                List.of(), node.logText().lines().filter(trouble.asPredicate()).toList(), node.id());
+    }
+}

@@ -1,0 +1,22 @@
+#!/bin/sh
+# Builds the images of released versions from the history, for the tests of upgrades: released.sh COMMIT...
+# Each image goes to distribution/target/released/COMMIT. An image that is there is not built again.
+set -eu
+root=$(cd "$(dirname "$0")/../../.." && pwd -P)
+for commit in "$@"; do
+  image=$root/distribution/target/released/$commit
+  [ ! -x "$image/bin/gokafka" ] || continue
+  if [ "$(git -C "$root" rev-parse --is-shallow-repository)" = true ] && ! git -C "$root" cat-file -e "$commit" 2>/dev/null; then
+    echo "SKIPPED: the tests of an upgrade from $commit need the history: git fetch --unshallow" >&2
+    continue
+  fi
+  echo "building the image of $commit"
+  source=$image.source
+  rm -rf "$source"
+  mkdir -p "$source"
+  git -C "$root" archive "$commit" | tar -C "$source" -xf -
+  (cd "$source" && ./mvnw -B -T1C -Dimage.only -Dmaven.test.skip -pl distribution -am package) >"$image.log" 2>&1 ||
+    { tail -n 40 "$image.log"; exit 1; }
+  mv "$source/distribution/target/gokafka" "$image"
+  rm -rf "$source" "$image.log"
+done
