@@ -111,7 +111,9 @@
     <excludedGroups>ci,long</excludedGroups>
     <!-- Whether the image gets the AOT caches, the shells' completions and an archive. These take over a minute. -->
     <image.complete>false</image.complete>
-    <test.jvm>-Xmx1g -XX:+UseSerialGC -Djava.net.preferIPv4Stack=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties"</test.jvm>
+    <!-- The quick tests end before the optimising compiler has paid for its CPU time. -->
+    <test.compilers>-XX:TieredStopAtLevel=1</test.compilers>
+    <test.jvm>-Xmx1g -XX:+UseSerialGC ${test.compilers} -Djava.net.preferIPv4Stack=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties"</test.jvm>
 
     <!--
       Left out of -Xlint:all:
@@ -562,6 +564,7 @@
       <id>ci</id>
       <properties>
         <groups>ci</groups>
+        <test.compilers/>
         <excludedGroups>long</excludedGroups>
         <image.complete>true</image.complete>
       </properties>
@@ -572,6 +575,7 @@
       <id>long</id>
       <properties>
         <excludedGroups/>
+        <test.compilers/>
         <image.complete>true</image.complete>
       </properties>
     </profile>

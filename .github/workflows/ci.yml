@@ -23,15 +23,18 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          fetch-depth: 0 # the tests of upgrades build released versions
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
+      # For the schema registry's Python client, Helm and actionlint.
+      - uses: mamba-org/setup-micromamba@v2
       # As root, because the attacks need network namespaces.
       - name: Build and test
         env:
@@ -67,4 +70,5 @@ jobs:
           java-version: 25
           cache: maven
       - run: ./gokafka --version
+      - run: ./mvnw -B -q -Dimage.only package
       - run: distribution/src/test/smoke.sh

@@ -20,10 +20,75 @@
   </properties>
 
   <dependencies>
-    <!-- Only for the order: the image tests end last. -->
+    <!-- Only for the order: these modules and the modules that they need have all tests. -->
     <dependency>
       <groupId>io.gokafka</groupId>
-      <artifactId>gokafka-distribution</artifactId>
+      <artifactId>gokafka-test</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-harness</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-simulation</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-fuzz</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-benchmarks</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-microbenchmarks</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>provided</scope>
@@ -53,6 +118,7 @@
               <arguments>
                 <argument>${project.basedir}/src/SkippedTests.java</argument>
                 <argument>${project.basedir}/../..</argument>
+                <argument>${maven.build.timestamp}</argument>
                 <argument>excluded=${excludedGroups}</argument>
               </arguments>
             </configuration>

@@ -34,8 +34,7 @@ if [ ! -d "$here/target/node_modules/axe-core" ]; then
     echo "NOT INSTALLED: KafkaJS, playwright-core, axe-core. Their tests need them." >&2
 fi
 
-# With --long: the clients of the schema registry, from npm and conda-forge. Debian's confluent-kafka is too old.
-[ "${1-}" = --long ] || exit 0
+# The clients of the schema registry, from npm and conda-forge. Debian's confluent-kafka is too old.
 clients=$here/target/registry-clients
 if [ ! -d "$clients/node_modules/@kafkajs/confluent-schema-registry" ]; then
   mkdir -p "$clients"

@@ -1,5 +1,6 @@
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,7 +9,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-/** Prints the skipped tests in Maven's reports, each class with its reason: {@code java SkippedTests.java ROOT excluded=TAGS}. */
+/** Prints the skipped tests in Maven's reports, each class with its reason: {@code java SkippedTests.java ROOT SINCE excluded=TAGS}. */
 final class SkippedTests {
     /** The depth of modules/NAME/target/surefire-reports/TEST-CLASS.xml. */
     private static final int DEPTH = 5;
@@ -17,7 +18,7 @@ final class SkippedTests {
 
     public static void main(String[] args) throws Exception {
         Map<String, Integer> skipped = new TreeMap<>();
-        for (Path report : reports(Path.of(args[0]).normalize())) {
+        for (Path report : reports(Path.of(args[0]).normalize(), Instant.parse(args[1]))) {
             NodeList marks = DocumentBuilderFactory.newInstance()
                     .newDocumentBuilder()
                     .parse(report.toFile())
@@ -31,14 +32,16 @@ final class SkippedTests {
         if (skipped.keySet().stream().anyMatch(what -> what.contains("NOT TESTED"))) {
             System.out.println("distribution/src/test/tools.sh installs the missing programs.");
         }
-        if (args[1].contains("long")) {
-            System.out.println("The long tests did not run. ./mvnw verify -Plong runs them too.");
+        if (args[2].contains("ci")) {
+            System.out.println("These were the quick tests. .ci/run adds the linters and the tests of each feature on real brokers.");
         }
     }
 
-    private static List<Path> reports(Path root) throws Exception {
+    /** Reports from before this build may be of another tier. */
+    private static List<Path> reports(Path root, Instant since) throws Exception {
         try (Stream<Path> files = Files.walk(root, DEPTH)) {
             return files.filter(file -> file.getFileName().toString().matches("TEST-.*\\.xml"))
+                    .filter(file -> file.toFile().lastModified() >= since.toEpochMilli())
                     .toList();
         }
     }

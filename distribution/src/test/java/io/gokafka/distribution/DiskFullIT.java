@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Brokers on small disks of their own, which are filled up and emptied. */
-@Tag("long")
+@Tag("ci")
 class DiskFullIT {
     private static final TopicPartition PARTITION = new TopicPartition("written", 0);
     private static final int DISK_MIB = 96;

@@ -17,10 +17,12 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a new user types first, right or nearly right, on one broker. */
+@Tag("ci")
 class FirstHourIT {
     private static final Path CLONE = Path.of("..").toAbsolutePath().normalize();
     private static final Path EXAMPLES = CLONE.resolve("examples/java-client/src/main/java/org/example/orders");

@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Readers that take any replica: they see new records, and go on reading when only one follower is left. */
+@Tag("ci")
 class FollowerReadIT {
     private static final TopicPartition PARTITION = new TopicPartition("copies", 0);
     private static final ConsumerConfig CONFIG = ConsumerConfig.defaults()

@@ -17,10 +17,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leaders die by SIGKILL while records flow: nothing acknowledged is lost, nothing is there twice, the order is kept. */
+@Tag("ci")
 class LeaderKillIT {
     private static final int KILLS = 4;
     private static final long RECORDS_BETWEEN_KILLS = 5_000;
@@ -29,9 +32,10 @@ class LeaderKillIT {
     @TempDir
     Path directory;
 
-    @Test
-    void everyAcknowledgedRecordIsThereOnceAndInOrder() throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(directory);
+    @ParameterizedTest
+    @ValueSource(strings = {"consensus=jgroups", "consensus=jgroups-raft", "storage=rocksdb"})
+    void everyAcknowledgedRecordIsThereOnceAndInOrder(String plugin) throws Exception {
+        try (TestCluster cluster = TestCluster.ofThree(directory, plugin);
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
             AtomicLong acknowledged = new AtomicLong();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The guide "Work queues" with its example, and workers of the Java client while a leader dies. */
-@Tag("long")
+@Tag("ci")
 class QueuesIT {
     private static final Path CLONE = Path.of("..").toAbsolutePath().normalize();
     private static final Path EXAMPLE =

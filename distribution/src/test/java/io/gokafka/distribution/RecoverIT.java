@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Of two replicas, one's machine is gone for good: an operator lets the other one lead. */
-@Tag("long")
+@Tag("ci")
 class RecoverIT {
     private static final TopicPartition PARTITION = new TopicPartition("pair", 0);
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that has lost all is taken out, and comes back as a new one under its old name. */
-@Tag("long")
+@Tag("ci")
 class RejoinIT {
     @TempDir
     Path directory;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica whose log is damaged gets everything from the others, without an operator; meanwhile they go on. */
-@Tag("long")
+@Tag("ci")
 class RepairIT {
     private static final int PAGE = 4096;
     private static final int RECORDS = 600;

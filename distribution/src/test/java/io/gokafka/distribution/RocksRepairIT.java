@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A broker whose database is damaged, and with it all of its logs, sets it aside and gets everything from the others, without an operator; the only one
  * there is refuses to start, and keeps it.
  */
-@Tag("long")
+@Tag("ci")
 class RocksRepairIT {
     private static final String TOPIC = "repaired";
     private static final List<TopicPartition> PARTITIONS = IntStream.range(0, 3)

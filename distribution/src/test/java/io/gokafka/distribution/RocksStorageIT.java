@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Brokers with {@code storage=rocksdb} and nothing else: everything works. */
+@Tag("ci")
 class RocksStorageIT {
     private static final String SETTING = "storage=rocksdb";
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The image needs neither the repository nor the machine that has built it. */
-@Tag("long")
+@Tag("ci")
 class StandsAloneIT {
     private static final Path HOME = Image.home();
     private static final Pattern FENCED_CODE = Pattern.compile("(?ms)^```.*?^```");

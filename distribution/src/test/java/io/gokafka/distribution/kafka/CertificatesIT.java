@@ -32,6 +32,7 @@ import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Certificates of clients, and those of brokers while they are replaced. */
 @ExtendWith(SecureCluster.Shared.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class CertificatesIT {
     private final SecureCluster cluster;
 

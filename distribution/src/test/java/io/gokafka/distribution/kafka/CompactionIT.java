@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A compacted topic of unmodified clients, on brokers that are down, and die, while it is compacted. */
-@Tag("long")
+@Tag("ci")
 class CompactionIT {
     private static final int KEYS = 50;
     private static final int VALUE = 8_000;

@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** The console's JSON API. */
 @ExtendWith({KafkaCluster.class, SecureCluster.Shared.class})
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class ConsoleApiIT {
     private final Kafka kafka;
     private final Web web;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The console in Chromium; {@code console.js} has the steps. With {@code -Dgokafka.screenshots=FOLDER} it keeps pictures of all pages. */
 @ExtendWith({KafkaCluster.class, SecureCluster.Shared.class})
+@Tag("ci")
 class ConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>/ü";
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Brokers die and are restarted under Kafka clients that stay connected. */
+@Tag("ci")
 class KafkaLeaderKillIT {
     private static final int KILLS = 3;
 
@@ -138,7 +139,6 @@ class KafkaLeaderKillIT {
     }
 
     @Test
-    @Tag("long")
     void everythingIsThereAfterAllBrokersWereKilledTogether() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory, KafkaCluster.SETTINGS)) {
             Kafka kafka = new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Apache Kafka's own command-line tools. */
 @ExtendWith(KafkaCluster.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class KafkaToolsIT {
     private static final Path JARS =
             Path.of(System.getProperty("gokafka.it.tools", "../verification/it-kafka-tools/target/lib"));

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Runs {@code gokafka links} against a cluster. */
@@ -28,10 +26,7 @@ record LinkCommands(TestCluster cluster) {
     }
 
     Image.Result attempt(String... args) throws IOException, InterruptedException {
-        return Image.built()
-                .run(
-                        Path.of("").toAbsolutePath(),
-                        Map.of("GOKAFKA_BOOTSTRAP_SERVER", cluster.bootstrap()),
-                        Stream.concat(Stream.of("links"), Stream.of(args)).toArray(String[]::new));
+        return cluster.attempt(
+                Stream.concat(Stream.of("links"), Stream.of(args)).toArray(String[]::new));
     }
 }

@@ -11,11 +11,13 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The brokers of the shared cluster have a second listener, {@code outside}. */
 @ExtendWith(KafkaCluster.class)
+@Tag("ci")
 class ListenersIT {
     private final Kafka kafka;
 

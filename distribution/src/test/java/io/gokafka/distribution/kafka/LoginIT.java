@@ -24,6 +24,7 @@ import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Logins that fail, and sessions that end. */
 @ExtendWith(SecureCluster.Shared.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class LoginIT {
     private final SecureCluster cluster;
 

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** {@code /metrics}, the dashboard and the alert rules, with Prometheus itself. */
 @ExtendWith(KafkaCluster.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class MetricsIT {
     private static final String BIN = Path.of("target/prometheus/usr/bin").toAbsolutePath() + "/";
     private static final Path SHIPPED = Path.of("src/image/monitoring").toAbsolutePath();

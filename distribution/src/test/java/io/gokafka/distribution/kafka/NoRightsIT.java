@@ -28,6 +28,7 @@ import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Every version of every Kafka API, asked by a user without rights about a name that exists and about one that does not. */
 @ExtendWith(SecureCluster.Shared.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class NoRightsIT {
     private static final String EXISTS = "it-exists";
     private static final String ABSENT = "it-absent";

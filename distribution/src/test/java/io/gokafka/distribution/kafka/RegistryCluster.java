@@ -1,7 +1,5 @@
 package io.gokafka.distribution.kafka;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
@@ -47,14 +45,11 @@ record RegistryCluster(TestCluster brokers, GokafkaClient client, String urls) i
     }
 
     Image.Result run(String... arguments) throws IOException, InterruptedException {
-        return Image.built()
-                .run(Path.of("").toAbsolutePath(), Map.of("GOKAFKA_BOOTSTRAP_SERVER", brokers.bootstrap()), arguments);
+        return brokers.attempt(arguments);
     }
 
     String ok(String... arguments) throws IOException, InterruptedException {
-        Image.Result result = run(arguments);
-        assertEquals(0, result.exit(), result.out() + result.err());
-        return result.out();
+        return brokers.run(arguments);
     }
 
     @Override

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Unmodified clients of a schema registry write and read all three formats, with a reference and two versions. Each reads the records of the
  * others, and those of {@code produce}. The scripts are {@code registry-clients.js} and {@code registry-clients.py}.
  */
-@Tag("long")
+@Tag("ci")
 class SchemaClientsIT {
     private static final Path INSTALLED = Tools.nodeModules().resolveSibling("registry-clients");
     private static final String PYTHON = INSTALLED.resolve("python/bin/python").toString();

@@ -23,6 +23,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Unmodified clients and tools with the files of {@code secure init}. */
 @ExtendWith(SecureCluster.Shared.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class SecureClientsIT {
     private final SecureCluster cluster;
     private final Kafka admin;

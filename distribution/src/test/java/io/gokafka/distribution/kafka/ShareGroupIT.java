@@ -3,6 +3,7 @@ package io.gokafka.distribution.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Kafka's share consumer and Admin API, in short. {@link ShareGroupsAsInKafkaIT} runs all programs, and on Apache Kafka too. */
 @ExtendWith(KafkaCluster.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class ShareGroupIT {
     @Test
     void onlyAReleasedRecordComesAgainUpToTheLimit(Kafka kafka) {

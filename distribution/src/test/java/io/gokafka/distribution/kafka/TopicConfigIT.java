@@ -29,6 +29,7 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Configs of topics: described, changed, and taking effect. */
 @ExtendWith(KafkaCluster.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class TopicConfigIT {
     private final Kafka kafka;
     private final Admin admin;

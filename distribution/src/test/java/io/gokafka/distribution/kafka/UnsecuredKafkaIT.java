@@ -30,6 +30,7 @@ import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** What tools ask of any Kafka is answered as by one without an authorizer, or refused with a reason. */
 @ExtendWith(KafkaCluster.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class UnsecuredKafkaIT {
     private final Kafka kafka;
     private final Admin admin;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("ci")
 final class ClusterIT {
     @RegisterExtension
     static final GokafkaBroker CLUSTER = GokafkaBroker.cluster(3);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** Starts, uses and closes brokers in this JVM. Later cycles may leave no more behind than the first cycle, which loads the broker. */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 final class LeaksIT {
     private static final Pattern THREAD = Pattern.compile("(?m)^#\\d+ \"([^\"]*)\"");
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only a JVM of its own shows: a class path without JUnit, system properties, child processes, and the end of the JVM. */
+@Tag("ci")
 final class OwnJvmIT {
     private final List<Process> started = new ArrayList<>();
 

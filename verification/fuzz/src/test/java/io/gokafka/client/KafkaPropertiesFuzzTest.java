@@ -4,9 +4,11 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.fuzz.Fuzz;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class KafkaPropertiesFuzzTest {
     @TempDir
     Path folder;

@@ -2,9 +2,11 @@ package io.gokafka.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failure names the seed. {@code ./simulate --first-starts --first SEED --seeds 1} repeats the run and prints its events. */
+@Tag("ci")
 class FirstStartsTest {
     private static final int SEEDS = 30;
 

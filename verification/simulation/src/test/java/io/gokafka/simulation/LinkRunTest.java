@@ -3,9 +3,11 @@ package io.gokafka.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.simulation.invariant.Violation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dlinks.seeds=N} runs more seeds. A failure names the seed, and has the run's last events. */
+@Tag("ci")
 class LinkRunTest {
     private static final int SEEDS = Integer.getInteger("links.seeds", 8);
 

@@ -2,9 +2,11 @@ package io.gokafka.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failure names the seed. {@code ./simulate --queues --first SEED --seeds 1} repeats the run and prints its events. */
+@Tag("ci")
 class QueueRunTest {
     private static final int SEEDS = 10;
 

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failure names the seed, which repeats it exactly: {@code -Dgokafka.simulation.first=SEED -Dgokafka.simulation.seeds=1}. */
+@Tag("ci")
 class SimulationTest {
     private static final int SEEDS = Integer.getInteger("gokafka.simulation.seeds", 200);
     private static final long FIRST = Long.getLong("gokafka.simulation.first", 1);

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failure names the seed. {@code ./simulate --first SEED --seeds 1} repeats the run and prints its events. */
+@Tag("ci")
 class WholeBrokersTest {
     private static final int SEEDS = 60;
     private static final Runs RUNS = Runs.ofWholeBrokers();

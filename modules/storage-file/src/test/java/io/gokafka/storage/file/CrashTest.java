@@ -4,8 +4,10 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.tck.storage.PowerLossContract;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** Segments and indexes so small that there are many, and no journal: every sync is one of the log's own files. */
+@Tag("ci")
 class CrashTest extends PowerLossContract {
     @Override
     protected StorageProvider provider() {

@@ -4,8 +4,10 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.tck.storage.PowerLossContract;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** As {@link CrashTest}, with a journal of which each file takes three syncs: what is in it is lost, settled and written over all the time. */
+@Tag("ci")
 class JournalCrashTest extends PowerLossContract {
     @Override
     protected StorageProvider provider() {

@@ -12,9 +12,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Certificates, keys and revocation lists. PEM is mutated as text, and its content as DER. */
+@Tag("ci")
 class KeyFileFuzzTest {
     private static final String PASSWORD = "sample";
 

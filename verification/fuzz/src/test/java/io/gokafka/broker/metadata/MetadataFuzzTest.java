@@ -23,8 +23,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class MetadataFuzzTest {
     private static final BrokerId A = new BrokerId("a");
     private static final List<BrokerId> BOTH = List.of(A, new BrokerId("b"));

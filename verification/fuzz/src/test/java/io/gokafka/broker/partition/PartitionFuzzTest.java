@@ -20,8 +20,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class PartitionFuzzTest {
     private static final InstantSource CLOCK = InstantSource.fixed(Instant.ofEpochMilli(SampleBatches.TIME));
 

@@ -13,9 +13,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What users type, or pipe into a command. */
+@Tag("ci")
 class CommandLineFuzzTest {
     @Test
     void template() throws Exception {

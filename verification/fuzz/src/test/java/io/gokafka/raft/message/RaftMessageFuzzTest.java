@@ -10,8 +10,10 @@ import io.gokafka.raft.rules.VoteRules.Verdict;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class RaftMessageFuzzTest {
     private static final BrokerId A = new BrokerId("a");
     private static final List<BrokerId> VOTERS = List.of(A, new BrokerId("b"));

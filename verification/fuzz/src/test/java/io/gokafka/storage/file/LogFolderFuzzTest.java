@@ -35,11 +35,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mutates one file of a log. Then verifies the log as the command line does, opens it as a broker does, and reads all of it. */
+@Tag("ci")
 class LogFolderFuzzTest {
     private static final LogId LOG = new LogId("orders-0");
     private static final LogConfig SMALL_SEGMENTS = new LogConfig(300, Duration.ofDays(7));

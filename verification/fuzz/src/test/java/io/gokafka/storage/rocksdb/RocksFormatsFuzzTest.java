@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the plugin reads of RocksDB's files itself, and its own values in the database. */
+@Tag("ci")
 class RocksFormatsFuzzTest {
     private static final int HEADER = 7;
 

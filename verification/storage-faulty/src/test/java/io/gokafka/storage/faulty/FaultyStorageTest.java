@@ -8,10 +8,12 @@ import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.tck.storage.StorageContract;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, with a journal, and a disk that is all right. */
+@Tag("ci")
 class FaultyStorageTest extends StorageContract {
     @TempDir
     Path folder;

@@ -10,8 +10,10 @@ import io.gokafka.fuzz.Fuzz;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class StoredValuesFuzzTest {
     private static final BrokerId A = new BrokerId("node1");
 

@@ -15,8 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class TransactionsFuzzTest {
     private static final List<StateRecord> RECORDS = List.of(
             ProducerCodec.encode(new TransactionalProducer(

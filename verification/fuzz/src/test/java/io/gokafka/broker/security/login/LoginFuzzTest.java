@@ -28,10 +28,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a stranger sends to log in. The SCRAM messages are those of RFC 7677, section 3. */
+@Tag("ci")
 class LoginFuzzTest {
     private static final String SERVER_NONCE = "%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0";
     private static final String FIRST = "n,,n=user,r=rOprNGfwEbeRWgbNEkqO";

@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.util.ExtendedUUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class JGroupsFuzzTest {
     @Test
     void header() throws Exception {

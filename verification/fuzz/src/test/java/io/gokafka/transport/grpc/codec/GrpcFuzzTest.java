@@ -21,9 +21,11 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The messages of all calls. The first byte of an input chooses the call. */
+@Tag("ci")
 class GrpcFuzzTest {
     @Test
     void requests() throws Exception {

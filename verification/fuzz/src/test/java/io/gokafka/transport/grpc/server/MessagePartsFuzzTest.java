@@ -7,8 +7,10 @@ import io.gokafka.fuzz.Fuzz;
 import io.gokafka.transport.grpc.proto.NewRecord;
 import io.gokafka.transport.grpc.proto.NewRecords;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class MessagePartsFuzzTest {
     private static final int MOST = 4;
 

@@ -34,9 +34,11 @@ import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Requests of every version of every API: cut from a stream, decoded, mapped to the broker's requests, and answered. */
+@Tag("ci")
 class KafkaRequestFuzzTest {
     private static final int MAX_REQUEST_BYTES = 1 << 20;
 

@@ -2,8 +2,10 @@ package io.gokafka.transport.kafka.transaction;
 
 import io.gokafka.api.request.RequestException;
 import io.gokafka.fuzz.Fuzz;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class IdPatternFuzzTest {
     @Test
     void patterns() throws Exception {

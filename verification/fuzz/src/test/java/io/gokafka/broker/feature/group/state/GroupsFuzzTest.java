@@ -19,8 +19,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class GroupsFuzzTest {
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);
     private static final SortedSet<TopicPartition> PARTITIONS =

@@ -3,8 +3,10 @@ package io.gokafka.broker.feature.group.topics;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.fuzz.Fuzz;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class TopicPatternFuzzTest {
     @Test
     void patterns() throws Exception {
