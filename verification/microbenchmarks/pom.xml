@@ -17,7 +17,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- JMH generates sources, which are JMH's to judge; fields of a benchmark are set by its set-up. -->
-    <error-prone.module>-XepExcludedPaths:.*/target/generated-sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</error-prone.module>
+    <error-prone.module>-XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</error-prone.module>
   </properties>
 
   <dependencies>
