@@ -95,7 +95,7 @@ public final class IdentityKeys {
             false,
             "Keeps the cluster's feature level from rising by itself after an upgrade, so that the upgrade can be"
                     + " rolled back. One broker with this setting holds the whole cluster. 'gokafka brokers raise-level'"
-                    + " raises the level. A new cluster gets the highest level in any case.");
+                    + " raises the level.");
 
     private IdentityKeys() {}
 

@@ -33,7 +33,6 @@ public final class DataDirectory implements AutoCloseable {
     private final @Nullable FileChannel lockChannel;
     private final @Nullable FileLock lock;
     private final UUID directoryId;
-    private final boolean wasEmpty;
     private @Nullable Identity identity;
 
     private DataDirectory(
@@ -47,7 +46,6 @@ public final class DataDirectory implements AutoCloseable {
         this.lock = lock;
         this.directoryId = directoryId;
         this.identity = identity;
-        this.wasEmpty = identity == null;
     }
 
     /** Whether a directory is that of a member of a cluster. One whose broker never got so far has a lock file at most. */
@@ -190,11 +188,6 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw DiskFault.orMistake(path.resolve(LOCK_FILE) + " cannot be written: " + e, e);
         }
-    }
-
-    /** Whether the directory belonged to no cluster when this process opened the directory. */
-    public boolean wasEmpty() {
-        return wasEmpty;
     }
 
     /** Who the directory belongs to; empty when it is new. */

@@ -46,7 +46,6 @@ import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.partition.SchemaCheck;
 import io.gokafka.broker.partition.TableBudget;
 import io.gokafka.broker.partition.TransactionCheck;
-import io.gokafka.broker.peer.LevelHold;
 import io.gokafka.broker.peer.LevelUpgrade;
 import io.gokafka.broker.peer.OtherClusters;
 import io.gokafka.broker.peer.Peers;
@@ -169,7 +168,7 @@ final class BrokerCore implements AutoCloseable {
 
         KernelServices kernel = KernelServices.of(version, cluster, peers, space, security, router);
         parts.add("leader reports", kernel.reports());
-        LevelHold hold = new LevelHold(plugins.settings().get(IdentityKeys.HOLD_FEATURE_LEVEL), directory.wasEmpty());
+        boolean holdsLevel = plugins.settings().get(IdentityKeys.HOLD_FEATURE_LEVEL);
         RequestHandlers.add(
                 kernel,
                 topics,
@@ -177,7 +176,7 @@ final class BrokerCore implements AutoCloseable {
                 new BrokerSettings(plugins.settings(), plugins.keys()),
                 plugins.names(),
                 limits,
-                hold);
+                holdsLevel);
         FeatureContext installed = new FeatureContext(kernel);
         lost.ifPresent(watch -> installed.provide(LostBrokersInService.class, watch));
         installed.provide(LocalResources.class, new LocalResources(directory.path(), plugins.sources()));
@@ -187,7 +186,7 @@ final class BrokerCore implements AutoCloseable {
 
         PartitionHost host = openPartitions(kernel, installed);
         startLogJobs(directory, host);
-        startClusterJobs(hold);
+        startClusterJobs(holdsLevel);
         for (Worker job : installed.jobs()) {
             job.begin();
             parts.add(job.name(), job);
@@ -258,10 +257,10 @@ final class BrokerCore implements AutoCloseable {
                         config.retention().compactionMemory()));
     }
 
-    private void startClusterJobs(LevelHold hold) {
+    private void startClusterJobs(boolean holdsLevel) {
         BrokerId self = config.id();
         parts.add("controller", new Controller(metadata, consensus));
-        parts.add("level upgrade", new LevelUpgrade(self, metadata, peers, hold));
+        parts.add("level upgrade", new LevelUpgrade(self, metadata, peers, holdsLevel));
         parts.add("moves", new MoveWatch(metadata, peers::topicsOf, peers::confirmLeads));
         parts.add("replica watch", new ReplicaWatch(self, metadata, hosted, consensus, peers::ask));
     }

@@ -33,10 +33,10 @@ public final class LevelSurvey {
     }
 
     /** Asks the other members in turn, and blocks for up to two seconds for each. */
-    public static LevelSurvey take(BrokerId self, LevelHold hold, ClusterImage image, Peers peers)
+    public static LevelSurvey take(BrokerId self, boolean holdsLevel, ClusterImage image, Peers peers)
             throws InterruptedException {
         List<Answer> answers = new ArrayList<>();
-        answers.add(Answer.of(self, FeatureLevel.NEWEST.number(), hold.holds(image.level())));
+        answers.add(Answer.of(self, FeatureLevel.NEWEST.number(), holdsLevel));
         for (BrokerRegistered broker : image.brokers()) {
             if (!broker.id().equals(self)) {
                 answers.add(ask(peers, broker.id()));

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 
 /**
  * Where this broker leads the metadata, raises the cluster's {@link FeatureLevel} once every member has said that it knows a higher one. One
- * that is down has not said it, and may come back in an old version. While any member has a {@link LevelHold}, only an operator raises the level.
+ * that is down has not said it, and may come back in an old version. While any member has {@code hold-feature-level}, only an operator raises the level.
  *
  * <p>Threading: one worker does this.
  */
@@ -24,21 +24,21 @@ public final class LevelUpgrade implements AutoCloseable {
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final Peers peers;
-    private final LevelHold hold;
+    private final boolean holdsLevel;
     private final Worker worker;
     private String logged = "";
 
     /** Starts the worker. */
-    public LevelUpgrade(BrokerId self, ClusterMetadata metadata, Peers peers, LevelHold hold) {
-        this(self, metadata, peers, hold, INTERVAL);
+    public LevelUpgrade(BrokerId self, ClusterMetadata metadata, Peers peers, boolean holdsLevel) {
+        this(self, metadata, peers, holdsLevel, INTERVAL);
     }
 
     /** The same, which asks after another interval. */
-    LevelUpgrade(BrokerId self, ClusterMetadata metadata, Peers peers, LevelHold hold, Duration interval) {
+    LevelUpgrade(BrokerId self, ClusterMetadata metadata, Peers peers, boolean holdsLevel, Duration interval) {
         this.self = self;
         this.metadata = metadata;
         this.peers = peers;
-        this.hold = hold;
+        this.holdsLevel = holdsLevel;
         this.worker = Worker.start("level-upgrade", interval, this::pass);
         metadata.onChange(this::wakeIfAlone);
     }
@@ -55,7 +55,7 @@ public final class LevelUpgrade implements AutoCloseable {
         if (image.level() == FeatureLevel.NEWEST || image.brokers().isEmpty() || !metadata.isLeader()) {
             return;
         }
-        LevelSurvey survey = LevelSurvey.take(self, hold, image, peers);
+        LevelSurvey survey = LevelSurvey.take(self, holdsLevel, image, peers);
         if (!survey.holders().isEmpty()) {
             logWait(
                     image.level(),

@@ -7,7 +7,6 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.partition.HostedPartition;
-import io.gokafka.broker.peer.LevelHold;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +19,7 @@ final class DescribeBrokerHandler implements Handler<DescribeBroker, DescribeBro
     private final HostedPartitions hosted;
     private final ClusterDirectory directory;
     private final List<String> openPorts;
-    private final LevelHold hold;
+    private final boolean holdsLevel;
     private final long startNanos = System.nanoTime();
 
     DescribeBrokerHandler(
@@ -30,8 +29,8 @@ final class DescribeBrokerHandler implements Handler<DescribeBroker, DescribeBro
             HostedPartitions hosted,
             ClusterDirectory directory,
             List<String> openPorts,
-            LevelHold hold) {
-        this.hold = hold;
+            boolean holdsLevel) {
+        this.holdsLevel = holdsLevel;
         this.openPorts = openPorts;
         this.self = self;
         this.version = version;
@@ -56,7 +55,7 @@ final class DescribeBrokerHandler implements Handler<DescribeBroker, DescribeBro
                         .map(HostedPartition::replica)
                         .mapToLong(r -> r.log().sizeInBytes())
                         .sum(),
-                FeatureVersions.withHold(directory.level(), hold),
+                FeatureVersions.withHold(directory.level(), holdsLevel),
                 openPorts));
     }
 }

@@ -1,7 +1,6 @@
 package io.gokafka.broker.request;
 
 import io.gokafka.api.request.Feature;
-import io.gokafka.broker.peer.LevelHold;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +11,9 @@ final class FeatureVersions {
     private FeatureVersions() {}
 
     /** For {@code DescribeBroker}. Kafka's clients do not get the hold, as they expect the same features from every broker. */
-    static List<Feature> withHold(FeatureLevel used, LevelHold hold) {
+    static List<Feature> withHold(FeatureLevel used, boolean holdsLevel) {
         List<Feature> features = at(used);
-        if (hold.holds(used)) {
+        if (holdsLevel) {
             features.add(new Feature(Feature.LEVEL_HOLD, 0, 1, 1));
         }
         return features;

@@ -5,7 +5,6 @@ import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
-import io.gokafka.broker.peer.LevelHold;
 import io.gokafka.broker.peer.LevelSurvey;
 import io.gokafka.broker.state.FeatureLevel;
 import java.lang.System.Logger.Level;
@@ -62,7 +61,7 @@ record RaiseLevelHandler(KernelServices kernel) {
 
     private LevelSurvey survey(ClusterImage image) {
         try {
-            return LevelSurvey.take(kernel.self(), LevelHold.NONE, image, kernel.peers());
+            return LevelSurvey.take(kernel.self(), false, image, kernel.peers());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RequestException(ErrorCode.UNAVAILABLE, "the request was given up");

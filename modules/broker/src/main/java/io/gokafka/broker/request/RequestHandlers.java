@@ -16,7 +16,6 @@ import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.peer.LevelHold;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.PartitionLeader;
 import io.gokafka.broker.security.quota.ClientQuotas;
@@ -39,7 +38,7 @@ public final class RequestHandlers {
             BrokerSettings settings,
             List<String> plugins,
             ConsensusLimits consensus,
-            LevelHold hold) {
+            boolean holdsLevel) {
         RequestRouter router = kernel.router();
         addPartitionHandlers(kernel, topics, BrokerConfig.from(settings.settings()), consensus);
         router.add(
@@ -51,7 +50,7 @@ public final class RequestHandlers {
                         kernel.hosted(),
                         kernel.directory(),
                         kernel.security().openPorts().all(),
-                        hold));
+                        holdsLevel));
         router.addBlocking(RaiseFeatureLevel.class, new RaiseLevelHandler(kernel)::raise);
         router.addBlocking(
                 DescribeReplicas.class,

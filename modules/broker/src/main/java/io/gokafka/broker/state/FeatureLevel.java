@@ -60,8 +60,8 @@ public enum FeatureLevel {
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];
 
-    /** The first level of a cluster that several brokers found together. The cluster leaves this level within seconds. */
-    public static final FeatureLevel FOUNDING = OPERATIONS;
+    /** The first level of a cluster that several brokers found together. Each released version that can be such a founder knows this level. */
+    public static final FeatureLevel FOUNDING = QUEUES;
 
     private final int number;
 

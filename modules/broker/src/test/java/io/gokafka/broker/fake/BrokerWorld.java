@@ -51,7 +51,6 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.partition.Room;
 import io.gokafka.broker.partition.TransactionCheck;
-import io.gokafka.broker.peer.LevelHold;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.request.ConsensusLimits;
@@ -178,7 +177,7 @@ public final class BrokerWorld implements AutoCloseable {
                 new BrokerSettings(SETTINGS, BrokerKeys.all()),
                 List.of(),
                 limits,
-                LevelHold.NONE);
+                false);
         CoordinatorClock clock =
                 new CoordinatorClock(InstantSource.system(), () -> System.nanoTime() + groupsAhead.get());
         FeatureContext features = new FeatureContext(kernel); // no job of theirs is begun

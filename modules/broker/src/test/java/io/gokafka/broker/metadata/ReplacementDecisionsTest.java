@@ -97,6 +97,7 @@ final class ReplacementDecisionsTest {
         List<Founder> founders =
                 List.of(new Founder(id("a"), uuid(1), endpoints(1)), new Founder(id("b"), uuid(2), endpoints(2)));
         Records.replay(fresh, ClusterDecisions.found(fresh, founders));
+        assertEquals(FeatureLevel.QUEUES, fresh.view().level(), "hold-feature-level would keep a lower level");
         assertEquals(DescribeBalance.Mode.ON, fresh.view().balance().mode(), "a new cluster balances itself");
 
         assertEquals(List.of(broker("a", 1), broker("b", 2)), fresh.view().brokers());

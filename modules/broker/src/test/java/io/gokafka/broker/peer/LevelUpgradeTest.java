@@ -1,8 +1,6 @@
 package io.gokafka.broker.peer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
@@ -77,10 +75,10 @@ final class LevelUpgradeTest {
     }
 
     private LevelUpgrade start() {
-        return start(LevelHold.NONE);
+        return start(false);
     }
 
-    private LevelUpgrade start(LevelHold hold) {
+    private LevelUpgrade start(boolean hold) {
         Peers peers = new Peers(BrokerInfo.RAFT, new Other(), world.metadata::image);
         return new LevelUpgrade(BrokerWorld.SELF, world.metadata, peers, hold, Duration.ofMillis(5));
     }
@@ -108,7 +106,7 @@ final class LevelUpgradeTest {
     @Test
     void theLeadersHoldKeepsTheLevel() {
         world.join(OTHER);
-        try (LevelUpgrade _ = start(new LevelHold(true, false))) {
+        try (LevelUpgrade _ = start(true)) {
             assertStaysBehind(Optional.of(says(OTHER, knows(NEWEST))));
         }
     }
@@ -123,13 +121,6 @@ final class LevelUpgradeTest {
             other = Optional.of(says(OTHER, knows(NEWEST)));
             awaitRaised();
         }
-    }
-
-    @Test
-    void onlyTheFirstLevelOfANewClusterIsNotHeld() {
-        assertFalse(new LevelHold(true, true).holds(FeatureLevel.FOUNDING));
-        assertTrue(new LevelHold(true, false).holds(FeatureLevel.FOUNDING));
-        assertTrue(new LevelHold(true, true).holds(FeatureLevel.QUEUES));
     }
 
     @Test

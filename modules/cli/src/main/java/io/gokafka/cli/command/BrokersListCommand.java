@@ -62,7 +62,10 @@ final class BrokersListCommand implements Command {
                     .terminal()
                     .err()
                     .println("note: hold-feature-level is set on " + String.join(", ", levels.holders())
-                            + ", so only 'gokafka brokers raise-level' raises the feature level");
+                            + ", so only 'gokafka brokers raise-level' raises the feature level"
+                            + (levels.holders().size() < levels.brokers().size()
+                                    ? ". Give each upgraded broker the setting: the hold ends with the last broker that has it"
+                                    : ""));
         }
     }
 

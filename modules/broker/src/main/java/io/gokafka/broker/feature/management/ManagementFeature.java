@@ -12,6 +12,7 @@ import io.gokafka.api.security.Right;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.MonitoringKeys;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
@@ -104,6 +105,8 @@ public final class ManagementFeature implements BrokerFeature {
                     meters::traffic,
                     security,
                     context.find(LostBrokersInService.class).orElse(Set::of),
+                    () -> Optional.of(kernel.metadata().image().level())
+                            .filter(_ -> settings.get(IdentityKeys.HOLD_FEATURE_LEVEL)),
                     clock);
             Surveyor surveyor = new Surveyor(
                     new Surveyor.Sources(

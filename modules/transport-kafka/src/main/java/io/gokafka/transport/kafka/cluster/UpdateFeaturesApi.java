@@ -26,6 +26,9 @@ final class UpdateFeaturesApi implements Api<UpdateFeaturesRequestData> {
     /** Until then there was a result for each feature, too. */
     private static final short ONE_RESULT_SINCE = 2;
 
+    /** The other types of an update are downgrades. */
+    private static final byte UPGRADE = 1;
+
     private final Requests requests;
 
     UpdateFeaturesApi(Requests requests) {
@@ -67,6 +70,11 @@ final class UpdateFeaturesApi implements Api<UpdateFeaturesRequestData> {
         if (level == null || problem(level, known).isEmpty()) {
             return CompletableFuture.completedFuture(done(request, call));
         }
+        if (level.allowDowngrade() || level.upgradeType() != UPGRADE) {
+            return CompletableFuture.completedFuture(failed(Failure.of(
+                    ErrorCode.INVALID_REQUEST,
+                    "brokers never lower " + Feature.LEVEL + ", and only an upgrade raises it")));
+        }
         RaiseFeatureLevel raise =
                 new RaiseFeatureLevel(OptionalInt.of(level.maxVersionLevel()), request.validateOnly());
         return Answers.map(requests.submit(raise, call.context()), _ -> done(request, call), UpdateFeaturesApi::failed);
@@ -105,7 +113,7 @@ final class UpdateFeaturesApi implements Api<UpdateFeaturesRequestData> {
         if (wanted == used) {
             return Optional.empty();
         }
-        return Optional.of(name + " stays at " + used + ": this feature rises only with " + Feature.LEVEL
-                + ", and is never lowered. This broker knows " + name + " up to " + newest);
+        return Optional.of(name + " stays at " + used + ": to raise this feature, name only " + Feature.LEVEL
+                + ". No feature is lowered. This broker knows " + name + " up to " + newest);
     }
 }

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Wire;
 import io.gokafka.transport.kafka.api.World;
 import java.util.List;
+import java.util.OptionalInt;
 import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.PartitionData;
@@ -109,6 +111,25 @@ class ClusterToolsApisTest {
         assertEquals(Errors.INVALID_UPDATE_VERSION, update("group.version", 0, false));
         assertEquals(Errors.INVALID_UPDATE_VERSION, update("transaction.version", 2, false));
         assertEquals(Errors.NONE, update("transaction.version", 0, false));
+    }
+
+    @Test
+    void onlyAnUpgradeRaisesTheLevel() {
+        for (byte type = 0; type <= 3; type++) {
+            Asked broker = new Asked()
+                    .with(new Feature(Feature.LEVEL, 0, 11, 6))
+                    .with(RaiseFeatureLevel.class, _ -> new RaiseFeatureLevel.Result(6, 8));
+            UpdateFeaturesRequestData request = ClusterSamples.updateFeature(Feature.LEVEL, 8);
+            request.featureUpdates().find(Feature.LEVEL).setUpgradeType(type);
+
+            UpdateFeaturesResponseData answer =
+                    Wire.call(UpdateFeaturesResponseData.class, new UpdateFeaturesApi(broker), request, 2);
+
+            assertEquals(type == 1 ? Errors.NONE : Errors.INVALID_UPDATE_VERSION, Errors.forCode(answer.errorCode()));
+            assertEquals(
+                    type == 1 ? List.of(new RaiseFeatureLevel(OptionalInt.of(8), false)) : List.of(),
+                    broker.all(RaiseFeatureLevel.class));
+        }
     }
 
     private static Errors update(String feature, int level, boolean validateOnly) {

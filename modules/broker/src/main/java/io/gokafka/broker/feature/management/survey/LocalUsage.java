@@ -9,12 +9,14 @@ import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.state.FeatureLevel;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** This broker's own figures. Nothing is read from disk, and no sleeping partition is woken. Safe for use by several threads. */
@@ -30,6 +32,7 @@ public final class LocalUsage {
     private final Supplier<Map<String, DescribeUsage.Traffic>> traffic;
     private final BrokerSecurity security;
     private final LostBrokersInService lost;
+    private final Supplier<Optional<FeatureLevel>> heldLevel;
     private final InstantSource clock;
 
     /** Takes where the figures come from. */
@@ -41,7 +44,9 @@ public final class LocalUsage {
             Supplier<Map<String, DescribeUsage.Traffic>> traffic,
             BrokerSecurity security,
             LostBrokersInService lost,
+            Supplier<Optional<FeatureLevel>> heldLevel,
             InstantSource clock) {
+        this.heldLevel = heldLevel;
         this.lost = lost;
         this.version = version;
         this.hosted = hosted;
@@ -109,6 +114,13 @@ public final class LocalUsage {
         lost.serving()
                 .forEach(broker -> warnings.add("It has found broker " + broker + ", which 'gokafka storage recover'"
                         + " left out, serving clients from old data. Stop broker " + broker + "."));
+        heldLevel
+                .get()
+                .filter(level -> level != FeatureLevel.NEWEST)
+                .ifPresent(
+                        level -> warnings.add(
+                                "It holds the feature level at " + level.number()
+                                        + ", so the features of higher levels are off. Finish the upgrade by 'gokafka brokers raise-level'."));
         return warnings;
     }
 }
