@@ -2,7 +2,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: ["/", "/examples/*"]
+    directories: ["/", "/benchmarks/kafka", "/examples/*"]
     schedule:
       interval: weekly
     groups:
@@ -20,6 +20,9 @@ updates:
     directories: ["/modules/console", "/examples/node"]
     schedule:
       interval: weekly
+    ignore:
+      - dependency-name: preact
+        update-types: [version-update:semver-major, version-update:semver-minor]
   - package-ecosystem: docker
     directory: /
     schedule:

@@ -11,12 +11,13 @@ export NODE_PATH=$root/distribution/target/node_modules
 # The pages name the default ports, so the brokers get a network of their own.
 if [ -z "${OWN_NETWORK:-}" ]; then
   if ! { command -v go >/dev/null && [ -d $sarama ]; }; then
-    $([ "$(id -u)" = 0 ] || echo sudo -n) apt-get install -y -qq --no-install-recommends golang-go \
+    sudo=$([ "$(id -u)" = 0 ] || echo sudo -n)
+    $sudo apt-get update -qq && $sudo apt-get install -y -qq --no-install-recommends golang-go \
       golang-github-shopify-sarama-dev >/dev/null || :
   fi
   # Maven needs the machine's network.
   (cd "$spring" && "$root/mvnw" -B -q package) || { echo "first steps: FAILED: the example spring does not build"; exit 1; }
-  unshare -rn ip link set lo up || { echo "SKIPPED: the tutorial and the examples need unshare and ip"; exit 0; }
+  unshare -rn ip link set lo up || { echo "SKIPPED: the tutorial and the examples need unshare and ip"; [ "${CI:-}" != true ]; exit; }
   OWN_NETWORK=1 exec unshare -rn "$0" "$@"
 fi
 ip link set lo up

@@ -6,10 +6,7 @@ root=$(cd "$(dirname "$0")/../../.." && pwd -P)
 for commit in "$@"; do
   image=$root/distribution/target/released/$commit
   [ ! -x "$image/bin/gokafka" ] || continue
-  if [ "$(git -C "$root" rev-parse --is-shallow-repository)" = true ] && ! git -C "$root" cat-file -e "$commit" 2>/dev/null; then
-    echo "SKIPPED: the tests of an upgrade from $commit need the history: git fetch --unshallow" >&2
-    continue
-  fi
+  git -C "$root" cat-file -e "$commit" || { echo "this clone lacks the commit $commit: run git fetch --unshallow" >&2; exit 1; }
   echo "building the image of $commit"
   source=$image.source
   rm -rf "$source"

@@ -79,7 +79,8 @@ else
 fi
 trap clean_up EXIT
 cd "$scratch" || exit 2
-log=$scratch/break-rules.log
+mkdir -p "$root/target"
+log=$root/target/break-rules.log
 : >"$log"
 
 # The JDK that Maven would use; it says so when there is none.
@@ -89,7 +90,7 @@ log=$scratch/break-rules.log
 modules=$(for p in "${patches[@]}"; do module_of "$p"; done | sort -u)
 tests=$(for p in "${patches[@]}"; do test_of "$p"; done | sort -u)
 rm -f {modules,verification}/*/target/surefire-reports/TEST-*.xml
-./mvnw -B -q $network -Plong -pl "$(echo "$modules" | paste -sd, -)" -am test -Dmaven.test.failure.ignore=true \
+./mvnw -B -T1 -q $network -Plong -pl "$(echo "$modules" | paste -sd, -)" -am test -Dmaven.test.failure.ignore=true \
     -Dtest="$(echo "$tests" | paste -sd, -)" -Dsurefire.failIfNoSpecifiedTests=false >>"$log" 2>&1
 
 report_of() { ls "$1/target/surefire-reports"/TEST-*."${2%#*}".xml 2>/dev/null | head -n 1; }
@@ -119,14 +120,14 @@ with_patch() { # module, Class#method, changed files
     [ -d "$scratch/runner" ] || "$JAVA_HOME/bin/javac" -d "$scratch/runner" -cp "$path:$launcher" "$here/RunTest.java" >>"$log" 2>&1
     case "$*" in
         *module-info.java) ;; # is read as a source
-        *) "$JAVA_HOME/bin/javac" -proc:none -nowarn -parameters -d "$scratch/broken" -cp "$path" "$@" >>"$log" 2>&1 ||
+        *) "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -parameters -d "$scratch/broken" -cp "$path" "$@" >>"$log" 2>&1 ||
             { echo "does not compile"; return; } ;;
     esac
     (cd "$module" && timeout 180 "$JAVA_HOME/bin/java" $jvm -cp "$scratch/broken:$path:$launcher:$scratch/runner" \
         RunTest "${class#TEST-}" "${test#*#}" 2>>"$log") || echo "did not end"
 }
 
-jvm=$(sed -n 's:.*<test.jvm>\(.*\)</test.jvm>.*:\1:p' pom.xml | sed 's/${test.compilers}//; s/"-D[^"]*"//')
+jvm=$(sed -n 's:.*<test.jvm>\(.*\)</test.jvm>.*:\1:p' pom.xml | sed 's/${test.compilers}/-XX:TieredStopAtLevel=1/; s/"-D[^"]*"//')
 status=0
 echo "| rule | patch | test | result |"
 echo "| --- | --- | --- | --- |"
@@ -148,5 +149,5 @@ for patch in "${patches[@]}"; do
     [ "$result" = red ] || status=1
     echo "| ${name%%-*} | \`$name\` | \`$module\` \`${test/\#/.}\` | $result |"
 done
-[ $status = 0 ] || [ -z "$kept" ] || echo "what was said: $log" >&2
+[ $status = 0 ] || echo "what was said: $log" >&2
 exit $status

@@ -29,8 +29,11 @@ public final class SmallDisk {
         this.broker = broker;
     }
 
-    /** Skips the test where there can be none. */
+    /** Skips the test where there can be none, except in CI. */
     public static void assumePossible() throws IOException, InterruptedException {
+        if ("true".equals(System.getenv("CI"))) {
+            return;
+        }
         Process probe;
         try {
             probe = new ProcessBuilder("unshare", "-Urm", "mount", "-t", "tmpfs", "tmpfs", "/mnt")

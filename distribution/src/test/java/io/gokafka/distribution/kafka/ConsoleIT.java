@@ -16,7 +16,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,8 +30,8 @@ class ConsoleIT {
 
     private static final String LAUNCHER = Image.home().resolve("bin/gokafka").toString();
 
-    @BeforeAll
-    static void thereIsABrowser() {
+    @BeforeEach
+    void thereIsABrowser() {
         Tools.require("chromium", "--version");
         Tools.require("node", "-e", "require('" + Tools.nodeModules() + "/playwright-core')");
     }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,8 +26,8 @@ class KafkaJsIT {
         this.kafka = kafka;
     }
 
-    @BeforeAll
-    static void thereIsKafkaJs() {
+    @BeforeEach
+    void thereIsKafkaJs() {
         Tools.require("node", "-e", "require('" + Tools.nodeModules() + "/kafkajs')");
     }
 

@@ -90,6 +90,7 @@ class ReleasedDataIT {
                     Kafka.PATIENCE,
                     () -> cluster.node(0).logText().contains("hold-feature-level is set on node1"));
             assertTrue(cluster.attempt("brokers", "list").err().contains("hold-feature-level is set on node1"));
+            assertTrue(cluster.attempt("status").out().contains("holds the feature level at 6"));
             assertRefused("raise-level", cluster.attempt("brokers", "drain", "node1"));
             assertRefused("never lowered", cluster.attempt("brokers", "raise-level", "5"));
             assertRefused("not 999", cluster.attempt("brokers", "raise-level", "999"));

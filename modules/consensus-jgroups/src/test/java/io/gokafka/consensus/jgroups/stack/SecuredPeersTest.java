@@ -45,12 +45,16 @@ import org.jgroups.util.SocketFactory;
 import org.jgroups.util.Util;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Brokers with TLS, whose handshakes take longer than JGroups waits for an answer. */
 @Timeout(60)
+@Tag("ci")
+@Isolated("a peer has a tenth of a second of real time for its answer")
 class SecuredPeersTest {
     /** What a handshake takes in a new JVM: more than {@code verify-timeout} and more than the first look for peers. */
     private static final Duration COLD = Duration.ofMillis(300);
