@@ -26,8 +26,13 @@ class KafkaJsIT {
         this.kafka = kafka;
     }
 
+    /** Not before all tests: the report of a skipped class lacks the reason. */
     @BeforeEach
-    void thereIsKafkaJs() {
+    void needsKafkaJs() {
+        thereIsKafkaJs();
+    }
+
+    static void thereIsKafkaJs() {
         Tools.require("node", "-e", "require('" + Tools.nodeModules() + "/kafkajs')");
     }
 
