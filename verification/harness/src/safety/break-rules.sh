@@ -35,6 +35,8 @@ check() {
     for patch in "$here"/*.patch; do
         git -C "$root" apply -C1 --check "$patch" 2>/dev/null ||
             { echo "$(basename "$patch") does not apply any more; make it fit the code that it breaks" >&2; status=1; }
+        grep -q '^Test: [^ ]* [^ ]*#' "$patch" ||
+            { echo "$(basename "$patch") needs a line 'Test: MODULE Class#method'" >&2; status=1; }
     done
     return $status
 }
