@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A throttle that a client sets reaches the copies of real brokers. */
-@Tag("long")
+@Tag("ci")
 class ThrottledMoveIT {
     @Test
     void aHigherReplicationFactorIsCopiedAtTheThrottle(@TempDir Path directory) throws Exception {

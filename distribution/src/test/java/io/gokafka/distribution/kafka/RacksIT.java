@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Four brokers in the racks a, a, b and c, with logs in JSON, from their start to an outage. */
-@Tag("long")
+@Tag("ci")
 class RacksIT {
     private static final List<String> RACKS = List.of("a", "a", "b", "c");
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The registry's port with {@code security=required}. */
-@Tag("long")
+@Tag("ci")
 @ExtendWith(SecureCluster.Shared.class)
 class SecuredRegistryIT {
     @Test

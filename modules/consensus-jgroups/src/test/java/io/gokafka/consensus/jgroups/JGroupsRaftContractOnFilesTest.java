@@ -7,7 +7,7 @@ import io.gokafka.tck.consensus.ConsensusContract;
 import org.junit.jupiter.api.Tag;
 
 /** The plugin on JGroups-raft over the default storage. The quick tests of its guards are in the package {@code library}. */
-@Tag("long")
+@Tag("ci")
 class JGroupsRaftContractOnFilesTest extends ConsensusContract {
     @Override
     protected ConsensusProvider consensus() {

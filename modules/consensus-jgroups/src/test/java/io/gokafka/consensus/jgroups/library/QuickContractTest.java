@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract's rules for replication and leadership. The long test {@code JGroupsRaftContractOnFilesTest} has all rules. */
+/** The contract's rules for replication and leadership. In CI, {@code JGroupsRaftContractOnFilesTest} has all rules. */
 class QuickContractTest implements ReplicationRules, LeadershipRules {
     private final TestCluster world;
 
