@@ -113,6 +113,8 @@
     <image.complete>false</image.complete>
     <!-- The quick tests end before the optimising compiler has paid for its CPU time. -->
     <test.compilers>-XX:TieredStopAtLevel=1</test.compilers>
+    <!-- Tests name files with letters beyond ASCII, and a machine may have no locale set. -->
+    <test.locale>C.UTF-8</test.locale>
     <test.jvm>-Xmx1g -XX:+UseSerialGC ${test.compilers} -Djava.net.preferIPv4Stack=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties"</test.jvm>
 
     <!--
@@ -396,6 +398,9 @@
             <useModulePath>false</useModulePath>
             <argLine>${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <LC_ALL>${test.locale}</LC_ALL>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -405,6 +410,9 @@
             <useModulePath>false</useModulePath>
             <argLine>${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <LC_ALL>${test.locale}</LC_ALL>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
