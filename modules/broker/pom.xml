@@ -12,6 +12,11 @@
   <artifactId>gokafka-broker</artifactId>
   <name>gokafka: broker</name>
 
+  <properties>
+    <!-- The image waits for this module's tests, and few other modules are left to use the second core. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gokafka</groupId>

@@ -12,6 +12,11 @@
   <artifactId>gokafka-cli</artifactId>
   <name>gokafka: command line</name>
 
+  <properties>
+    <!-- The image waits for this module's tests, and few other modules are left to use the second core. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gokafka</groupId>

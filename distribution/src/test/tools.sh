@@ -15,6 +15,7 @@ install() { # PACKAGE...
 command -v kcat >/dev/null || install kcat || echo "NOT INSTALLED: kcat. Tests of librdkafka need it." >&2
 /usr/bin/python3 -c 'import confluent_kafka' 2>/dev/null || install python3-confluent-kafka ||
   echo "NOT INSTALLED: python3-confluent-kafka. The fault harness goes without its producers on librdkafka." >&2
+command -v openssl >/dev/null || install openssl || echo "NOT INSTALLED: openssl. Tests of certificates need it." >&2
 command -v npm >/dev/null || install nodejs npm || echo "NOT INSTALLED: node, npm. Tests of KafkaJS need them." >&2
 command -v ip >/dev/null && command -v nft >/dev/null || install iproute2 nftables ||
   echo "NOT INSTALLED: iproute2, nftables. The fault harness goes without network namespaces." >&2
