@@ -108,7 +108,9 @@ final class GuardedGrpcPortTest {
 
     @Test
     void floodOfContinuationsCostsTheConnection() throws IOException {
-        for (int bytes : List.of(0, 16 << 10)) {
+        // Ten frames pass Netty's limit of 120 KiB for headers. At 128 KiB the port stops reading from a stranger,
+        // and a frame that straddles both limits would leave the connection to the deadline of the login.
+        for (int bytes : List.of(0, 12_500)) {
             assertFloodEnds((flood, stream) ->
                     flood.send(stream == 1 ? RawHttp2.HEADERS : RawHttp2.CONTINUATION, 0, 1, new byte[bytes]));
         }
