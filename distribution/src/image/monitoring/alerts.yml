@@ -100,6 +100,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} refuses records, or is about to. Delete topics, or add space."
+      - alert: GokafkaDiskStalled
+        expr: max_over_time(gokafka_disk_stalled[5m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} does not answer, or did not a moment ago. Check the volume."
       - alert: GokafkaSlowSyncs
         expr: histogram_quantile(0.99, rate(gokafka_log_sync_duration_seconds_bucket[5m])) > 0.5
         for: 10m

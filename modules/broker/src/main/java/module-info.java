@@ -13,6 +13,7 @@ module io.gokafka.broker {
     requires io.gokafka.console;
     requires java.logging;
     requires java.management;
+    requires jdk.management; // spare carriers while the disk is stalled
     requires org.eclipse.jetty.server; // the HTTP port
     requires static org.jspecify;
 

@@ -33,6 +33,7 @@ public final class BrokerNode {
     private final int kafka;
     private final List<String> settings;
     private Map<String, String> environment = ENVIRONMENT;
+    private Map<String, String> preload = Map.of();
     private List<String> flags = List.of();
     private Image image = Image.built();
     private @Nullable SmallDisk disk;
@@ -123,6 +124,7 @@ public final class BrokerNode {
         args.addAll(flags);
         args.addAll(List.of(more));
         ProcessBuilder builder = image.builder(directory, environment, args.toArray(String[]::new));
+        builder.environment().putAll(preload);
         if (disk != null) {
             builder.command(disk.wrap(builder.command()));
         }
@@ -208,5 +210,16 @@ public final class BrokerNode {
         } catch (IOException e) {
             return e.toString();
         }
+    }
+
+    /** From the next start on, the disk is stalled while the returned file exists. */
+    Path stallsBy(Path library) {
+        Path sign = directory.resolve(id + ".stalled");
+        preload = Map.of("LD_PRELOAD", library.toString(), "HARNESS_STALL", sign.toString());
+        return sign;
+    }
+
+    String raft() {
+        return "127.0.0.1:" + raft;
     }
 }

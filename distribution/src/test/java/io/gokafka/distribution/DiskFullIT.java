@@ -66,11 +66,18 @@ class DiskFullIT {
     /** The reserve is a twentieth of the disk: some 5 MiB. */
     @ParameterizedTest
     @ValueSource(strings = {"file", "rocksdb"})
-    void aDiskThatGetsFullRefusesRecordsAndIsReadAndGoesOnWhenThereIsSpace(String storage) throws Exception {
+    void fullLeaderHandsOverAndAFullMajorityRefusesRecordsUntilThereIsSpace(String storage) throws Exception {
         try (TestCluster cluster = start("storage=" + storage, "segment-bytes=1MiB");
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
             try (SteadyTraffic traffic = new SteadyTraffic(client, PARTITION, 1_000)) {
+                traffic.awaitMore(200);
+                BrokerNode first = cluster.leader(PARTITION.topic(), 0);
+                disk(first).fillUpTo(2 << 20);
+                Await.until(
+                        "the full leader hands over",
+                        TestCluster.PATIENCE,
+                        () -> !cluster.leader(PARTITION.topic(), 0).equals(first));
                 traffic.awaitMore(200);
                 BrokerNode leader = cluster.leader(PARTITION.topic(), 0);
                 disk(leader).fillUpTo(2 << 20);
@@ -79,12 +86,39 @@ class DiskFullIT {
                 assertEquals(
                         acknowledged,
                         SteadyTraffic.read(client, PARTITION, acknowledged).size());
-                assertEquals(leader, cluster.leader(PARTITION.topic(), 0), "nothing has failed");
+                assertEquals(leader, cluster.leader(PARTITION.topic(), 0), "no majority has room");
 
                 disk(leader).free();
                 traffic.awaitMore(200); // the record that was refused all the time among them
                 List<String> sent = traffic.stop();
                 assertEquals(sent, SteadyTraffic.read(client, PARTITION, sent.size()));
+            }
+        }
+    }
+
+    @Test
+    void shorterRetentionFreesFullFollowers() throws Exception {
+        try (TestCluster cluster = start("segment-bytes=1MiB", "retention-check-interval=1s");
+                GokafkaClient client = cluster.connect()) {
+            client.topics().create(PARTITION.topic(), 1, 3, Map.of());
+            try (SteadyTraffic traffic = new SteadyTraffic(client, PARTITION, 200_000)) {
+                traffic.awaitMore(100);
+                BrokerNode leader = cluster.leader(PARTITION.topic(), 0);
+                for (BrokerNode node : cluster.nodes()) {
+                    if (!node.equals(leader)) {
+                        disk(node).fillUpTo(6 << 20);
+                    }
+                }
+                Await.until(
+                        "both followers are full",
+                        TestCluster.PATIENCE,
+                        () -> cluster.run("status")
+                                        .lines()
+                                        .filter(line -> line.contains("disk is full"))
+                                        .count()
+                                == 2);
+                cluster.run("topics", "alter", PARTITION.topic(), "--config", "retention.bytes=2000000");
+                traffic.awaitMore(40);
             }
         }
     }

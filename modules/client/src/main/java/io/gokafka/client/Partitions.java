@@ -11,6 +11,8 @@ import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.PlannedMove;
 import io.gokafka.api.request.ReassignPartition;
+import io.gokafka.api.request.RecoverPartition;
+import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.cluster.Caller;
 import java.util.List;
@@ -125,7 +127,12 @@ public final class Partitions {
         return elect(new ElectLeader(partition.topic(), partition.partition(), true));
     }
 
-    private boolean elect(ElectLeader request) {
+    /** As {@link #electUncleanLeader}, but fails unless a remaining replica provably has every acknowledged record, as one of two replicas has. */
+    public boolean electLeaderWithoutLoss(TopicPartition partition) {
+        return elect(new RecoverPartition(partition.topic(), partition.partition(), Optional.empty()));
+    }
+
+    private boolean elect(Request<ElectLeader.Result> request) {
         try {
             // After an attempt without an answer, "it leads" may mean that the attempt has made it the leader.
             caller.ask(

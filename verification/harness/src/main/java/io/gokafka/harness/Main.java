@@ -40,7 +40,7 @@ public final class Main {
             return 0;
         }
         if (options.list) {
-            Faults.all().forEach(f -> System.out.printf("%-22s %s%n", f.name(), f.description()));
+            Faults.withMistakes().forEach(f -> System.out.printf("%-22s %s%n", f.name(), f.description()));
             return 0;
         }
         if (options.gaps > 0) {

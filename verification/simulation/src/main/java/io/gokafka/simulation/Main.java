@@ -16,12 +16,13 @@ public final class Main {
               --threads N      how many seeds run at a time, each in a process of its own (1)
               --one-partition  simulates one partition with its Raft group instead of whole brokers
               --first-starts   simulates first starts and lost disks, without an operator's command
+              --mistakes       simulates cloned, old, unmounted, swapped and stalled disks
               --queues         simulates whole brokers with the workers of a share group
               --keep-going     prints one line for each violation, and goes on
               --trace          prints the events of each seed, also when no rule is broken
             """;
-    private static final Set<String> OPTIONS =
-            Set.of("seeds", "first", "threads", "one-partition", "first-starts", "queues", "keep-going", "trace");
+    private static final Set<String> OPTIONS = Set.of(
+            "seeds", "first", "threads", "one-partition", "first-starts", "mistakes", "queues", "keep-going", "trace");
     private static final long REPORT_NANOS = 10_000_000_000L;
 
     /** What the options choose. */
@@ -29,6 +30,7 @@ public final class Main {
         WHOLE_BROKERS,
         QUEUES,
         FIRST_STARTS,
+        MISTAKES,
         ONE_PARTITION;
 
         @Override
@@ -37,6 +39,7 @@ public final class Main {
                 case WHOLE_BROKERS -> Runs.ofWholeBrokers();
                 case QUEUES -> Runs.ofQueues();
                 case FIRST_STARTS -> Runs.ofFirstStarts();
+                case MISTAKES -> Runs.ofMistakes();
                 case ONE_PARTITION -> Runs.ofOnePartition();
             };
         }
@@ -101,6 +104,9 @@ public final class Main {
     private Kind kind() {
         if (options.containsKey("queues")) {
             return Kind.QUEUES;
+        }
+        if (options.containsKey("mistakes")) {
+            return Kind.MISTAKES;
         }
         if (options.containsKey("first-starts")) {
             return Kind.FIRST_STARTS;

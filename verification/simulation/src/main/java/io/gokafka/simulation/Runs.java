@@ -39,6 +39,11 @@ public interface Runs {
         return loaded("FoundingRun");
     }
 
+    /** Whole brokers with an operator who makes mistakes with disks. */
+    static Runs ofMistakes() {
+        return loaded("MistakeRun");
+    }
+
     /** Whole brokers with Kafka clients. The first seed takes seconds, as the broker's classes are loaded again. */
     static Runs ofWholeBrokers() {
         return loaded("ClusterRun");

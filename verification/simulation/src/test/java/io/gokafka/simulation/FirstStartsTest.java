@@ -13,10 +13,8 @@ class FirstStartsTest {
     @Test
     void brokersFormOneClusterAndLoseNoRecordWithTheirDisks() {
         Runs runs = Runs.ofFirstStarts();
-        int formed = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
-            formed += runs.run(seed).committed() > 0 ? 1 : 0;
+            assertTrue(runs.run(seed).committed() > 0, "seed " + seed);
         }
-        assertTrue(formed > SEEDS * 3 / 4, "runs with records: " + formed);
     }
 }

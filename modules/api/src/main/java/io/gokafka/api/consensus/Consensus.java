@@ -30,6 +30,16 @@ public interface Consensus extends AutoCloseable {
      */
     default void fence(Set<UUID> directories) {}
 
+    /**
+     * Cuts this broker off from the other brokers, or ends that. The others then elect leaders as if this broker were down. The broker calls
+     * this while its disk is stalled, so the call must wait neither for a store nor for a group's thread.
+     *
+     * @return whether this consensus can do that; by default it cannot
+     */
+    default boolean isolate(boolean isIsolated) {
+        return false;
+    }
+
     /** The brokers that are reachable now, this one included. */
     Set<BrokerId> reachable();
 

@@ -110,6 +110,15 @@ public interface ReplicaGroup extends AutoCloseable {
     CompletableFuture<BrokerId> leadAlone(Collection<BrokerId> replicas);
 
     /**
+     * As {@link #leadAlone}, but fails with {@link ConsensusException.Refused} unless the replicas in reach prove that they have every committed entry,
+     * as one of two voters can. By default nothing is proven.
+     */
+    default CompletableFuture<BrokerId> leadAloneWithoutLoss(Collection<BrokerId> replicas) {
+        return CompletableFuture.failedFuture(
+                new ConsensusException.Refused("this consensus plugin cannot prove that no record is lost", null));
+    }
+
+    /**
      * Makes the group's voters those of a list, one change at a time; a new voter is added only once it has caught up.
      * The order of the list says who is preferred as leader. Only on the leader; completes when the last change is committed.
      * A list takes the place of an earlier one that the group has not changed to yet: that call fails.

@@ -1,5 +1,6 @@
 package io.gokafka.api.consensus;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.storage.Snapshot;
 
 /**
@@ -52,6 +53,14 @@ public interface ReplicaListener {
      * milliseconds before it sends them. Asked of a leader before it sends.
      */
     default boolean waitsForCommits() {
+        return true;
+    }
+
+    /**
+     * Whether leadership should return to the preferred voter now. Asked of a leader. Elections and {@link ReplicaGroup#transferLeadership} do not
+     * depend on the answer.
+     */
+    default boolean isFitToLead(BrokerId voter) {
         return true;
     }
 

@@ -42,8 +42,17 @@ public record DescribeUsage() implements Request<DescribeUsage.Result> {
         }
     }
 
-    /** A disk, in bytes. Records are refused while less than {@code reserve} is free. All are 0 when they are not known. */
-    public record Disk(long total, long free, long reserve) {}
+    /**
+     * A disk, in bytes. Records are refused while less than {@code reserve} is free. All are 0 when they are not known.
+     *
+     * @param setAside what the broker has set aside instead of deleting it
+     */
+    public record Disk(long total, long free, long reserve, long setAside) {
+        /** A disk on which nothing is set aside. */
+        public Disk(long total, long free, long reserve) {
+            this(total, free, reserve, 0);
+        }
+    }
 
     /** A replica: the bytes that it takes on disk, its first offset, the high watermark as far as it has heard, and whether it leads. */
     public record Log(TopicPartition partition, long bytes, long start, long highWatermark, boolean leads) {}

@@ -43,6 +43,7 @@ public sealed interface Response
                 DescribeCopies.Result,
                 DescribeFounding.Result,
                 DescribeGroup.Result,
+                DescribeLeaders.Result,
                 DescribeLinks.Result,
                 DescribeLogs.Result,
                 DescribeProducers.Result,

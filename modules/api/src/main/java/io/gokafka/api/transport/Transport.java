@@ -52,6 +52,12 @@ public interface Transport extends AutoCloseable {
         return false;
     }
 
+    /**
+     * Closes the connections of clients that would wait long for an answer, so that those clients turn to other brokers. The broker calls this
+     * when its disk is stalled. New connections are still accepted. Must not block.
+     */
+    default void disconnectClients() {}
+
     /** Takes no new requests, lets those in progress end within a few seconds, and releases the address. */
     @Override
     void close();

@@ -35,10 +35,38 @@ public final class IntegrityKeys {
             "Lets this broker's metadata replica vote again after a damaged journal. The last metadata"
                     + " changes may be lost. Set this for one start, and only when the metadata cannot elect a leader.");
 
+    public static final ConfigKey<Duration> DISK_STALL_TIMEOUT = ConfigKey.duration(
+            "disk-stall-timeout",
+            "3s",
+            Duration.ofSeconds(1),
+            Duration.ofDays(1),
+            "How long a small synced write may take before the disk counts as stalled. The broker then gives way to the"
+                    + " other brokers, if their disks are well.");
+
+    public static final ConfigKey<Long> SET_ASIDE_BYTES = ConfigKey.bytes(
+            "set-aside-bytes",
+            "1GiB",
+            64L << 20,
+            1L << 50,
+            "Space for records that were cut off the ends of logs. A replica stops rather than cut off more at once.");
+
+    public static final ConfigKey<List<String>> ADMIT_DISK = ConfigKey.list(
+            "admit-disk",
+            "",
+            "Admits a data directory although a disk of the cluster went back in time. Acknowledged records may be lost."
+                    + " The refusal names the value, which holds for one directory and one start.");
+
     private IntegrityKeys() {}
 
     /** All keys of this class, in the order of the reference. */
     public static List<ConfigKey<?>> all() {
-        return List.of(DISK_RESERVE, SCRUB_RATE, SCRUB_INTERVAL, METADATA_ACCEPT_LOSS);
+        return List.of(
+                DISK_RESERVE,
+                DISK_STALL_TIMEOUT,
+                SET_ASIDE_BYTES,
+                SCRUB_RATE,
+                SCRUB_INTERVAL,
+                METADATA_ACCEPT_LOSS,
+                ADMIT_DISK);
     }
 }

@@ -1,5 +1,7 @@
 package io.gokafka.broker.datadir;
 
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,6 +14,7 @@ import java.util.regex.Pattern;
  */
 public record ClusterGeneration(String publicId, int recoveries) {
     private static final Pattern RECOVERED = Pattern.compile("(.+)~([0-9]{1,6})-[0-9a-f]+");
+    private static final Pattern FORKED = Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-3[0-9a-f-]{21}");
 
     /** The parts of a whole cluster id. */
     public static ClusterGeneration of(String clusterId) {
@@ -43,5 +46,30 @@ public record ClusterGeneration(String publicId, int recoveries) {
     /** Whether this is the same cluster as the other one, after more recoveries. */
     public boolean replaces(ClusterGeneration other) {
         return publicId.equals(other.publicId) && recoveries > other.recoveries;
+    }
+
+    /** Whether a recovery or a fork has made this cluster from another one. */
+    public boolean isDerived() {
+        return isRecovered() || isFork();
+    }
+
+    /** Whether {@code gokafka storage fork} has made this cluster. Only a fork has a UUID of version 3. */
+    public boolean isFork() {
+        return FORKED.matcher(publicId).matches();
+    }
+
+    /** The whole cluster id that all copies get from a fork with this name. The count of recoveries stays, as stored numbers depend on it. */
+    public static String forkOf(String clusterId, String name) {
+        return hash(clusterId + " " + name)
+                + clusterId.substring(of(clusterId).publicId.length());
+    }
+
+    /** The id that the copy of a data directory has in a fork. */
+    public static UUID directoryInFork(String forkId, UUID original) {
+        return hash(forkId + " " + original);
+    }
+
+    private static UUID hash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -151,7 +151,8 @@ public final class DataDirectory implements AutoCloseable {
     private static void checkOwner(Path path, BrokerId broker, @Nullable Identity identity) {
         if (identity != null && !identity.broker().equals(broker)) {
             throw new ConfigException("data directory " + path.toAbsolutePath().normalize() + " belongs to broker '"
-                    + identity.broker() + "', not '" + broker + "': use --id " + identity.broker()
+                    + identity.broker() + "', not '" + broker + "'. If volumes are swapped, mount that of '" + broker
+                    + "' here. Otherwise use --id " + identity.broker()
                     + ", or another --data-dir");
         }
     }
@@ -184,7 +185,7 @@ public final class DataDirectory implements AutoCloseable {
     /** Takes the id out of the lock file. A directory that is emptied except for that hidden file then gets a new id. */
     public void forgetId() {
         try {
-            Objects.requireNonNull(lockChannel).truncate(0);
+            Objects.requireNonNull(lockChannel).truncate(0).force(true);
         } catch (IOException e) {
             throw DiskFault.orMistake(path.resolve(LOCK_FILE) + " cannot be written: " + e, e);
         }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The text files that a recovery leaves in a data directory. Each change is atomic, and durable when it returns. The caller holds the
+ * The text files that a recovery, a fork or a refusal leaves in a data directory. Each change is atomic, and durable when it returns. The caller holds the
  * directory's lock.
  */
 public enum RecoveryFile {
@@ -15,7 +15,13 @@ public enum RecoveryFile {
     /** The addresses of the brokers that the last recovery left out. */
     LOST_BROKERS("recovery.lost-brokers"),
     /** The cluster was recovered without this broker. Holds the message; the broker does not start. */
-    FENCED("recovery.fenced");
+    FENCED("recovery.fenced"),
+
+    /** The directory has founded a cluster in the place of another cluster's member. Holds the message; the broker does not start. */
+    SECOND_CLUSTER("second-cluster"),
+
+    /** The directory is a copy in a cluster of its own. Holds that cluster's id and the fork's name. */
+    FORK("fork");
 
     private final String fileName;
 

@@ -130,6 +130,12 @@ public final class DiskSpace implements Room {
     }
 
     @Override
+    public boolean copies(int bytes) {
+        count(bytes);
+        return !low && usable - bytes >= 2 * reserve;
+    }
+
+    @Override
     public boolean leavesReserve(long bytes) {
         look();
         return !low && usable - bytes >= reserve;

@@ -12,11 +12,12 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Room;
+import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.topic.TopicConfig;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class PartitionHost implements AutoCloseable {
     private final VotersAlignment voters = new VotersAlignment(this::changed);
     private final Map<PartitionKey, Map<String, String>> configured = new HashMap<>();
     private final PartitionJobs jobs;
+    private final Releases releases;
     private final Creations creations = new Creations(FIRST_LEADER);
 
     /** Held while a log is deleted: an orphan may be on its way already. */
@@ -64,25 +66,6 @@ public final class PartitionHost implements AutoCloseable {
     private long lookedAtAll = System.nanoTime();
     private volatile long askedAt = System.nanoTime() - A_MOMENT.toNanos();
     private final Worker worker;
-
-    /** Starts at once with what the metadata says now. */
-    public PartitionHost(
-            BrokerId self,
-            ClusterMetadata metadata,
-            Consensus consensus,
-            Storage storage,
-            PartitionFactory factory,
-            HostedPartitions hosted) {
-        this(
-                self,
-                metadata,
-                consensus,
-                storage,
-                factory,
-                hosted,
-                new Repairs(storage, InstantSource.system()),
-                Room.ALWAYS);
-    }
 
     /**
      * Starts at once with what the metadata says now.
@@ -98,7 +81,8 @@ public final class PartitionHost implements AutoCloseable {
             PartitionFactory factory,
             HostedPartitions hosted,
             Repairs repairs,
-            Room room) {
+            Room room,
+            PartitionLeaders leaders) {
         this.self = self;
         this.metadata = metadata;
         this.storage = storage;
@@ -110,6 +94,7 @@ public final class PartitionHost implements AutoCloseable {
         this.opening = new PartitionOpening(metadata, consensus, factory, hosted, this::stopped, agenda::touch);
         this.worker = Worker.of("partition-host", INTERVAL, this::pass);
         this.jobs = new PartitionJobs(this::mostJobs, worker::wake);
+        this.releases = new Releases(self, leaders, this::changed);
         hosted.arrivals().onAsked(this::prefer);
         worker.begin();
         metadata.onChange(image -> wake());
@@ -162,8 +147,8 @@ public final class PartitionHost implements AutoCloseable {
         }
     }
 
-    /** Deletes logs of topics that were deleted while this broker was down. Only with metadata that is up to date. */
-    public void deleteOrphans() {
+    /** The logs of which the metadata knows no partition. Only with metadata that is up to date. */
+    private List<LogId> orphans() {
         // Before the topics are looked at: one that is created meanwhile is not among them.
         Set<LogId> stored = new HashSet<>(storage.list());
         stored.addAll(storage.keptAside().keySet());
@@ -174,14 +159,29 @@ public final class PartitionHost implements AutoCloseable {
                 known.add(ClusterImage.logId(topic, p));
             }
         });
-        stored.stream().filter(id -> !known.contains(id)).forEach(id -> {
-            synchronized (deletion) {
-                if (!jobs.isInUse(id)) { // who begins to open it after this finds that its topic is gone
-                    LOG.log(Level.INFO, "deleting log {0}: its topic does not exist any more", id);
-                    storage.delete(id);
-                }
+        return stored.stream().filter(id -> !known.contains(id)).sorted().toList();
+    }
+
+    /** Deletes the logs of topics whose deletion the metadata has recorded, and returns the other {@link #orphans}. */
+    public List<LogId> deleteOrphans() {
+        List<LogId> kept = new ArrayList<>();
+        for (LogId orphan : orphans()) {
+            if (metadata.image().isOfDeletedTopic(orphan)) {
+                deleteOrphan(orphan);
+            } else {
+                kept.add(orphan);
             }
-        });
+        }
+        return kept;
+    }
+
+    void deleteOrphan(LogId id) {
+        synchronized (deletion) {
+            if (!jobs.isInUse(id)) { // who begins to open it after this finds that its topic is gone
+                LOG.log(Level.INFO, "deleting log {0}: its topic does not exist any more", id);
+                storage.delete(id);
+            }
+        }
     }
 
     private void pass() throws InterruptedException {
@@ -218,7 +218,8 @@ public final class PartitionHost implements AutoCloseable {
         HostedPartition partition = hosted.find(key).orElse(null);
         if (topic == null) {
             troubles.forget(key);
-            return partition == null || remove(key, partition, () -> false);
+            return partition == null
+                    || remove(key, partition, () -> image.deletedTopics().contains(key.topic()));
         }
         List<BrokerId> replicas = topic.replicas(key.partition());
         if (partition == null) {
@@ -229,10 +230,16 @@ public final class PartitionHost implements AutoCloseable {
             partition.replica().begun();
         }
         long term = partition.replica().role().term();
-        if (!replicas.contains(self) && metadata.isOfThisLife() && GroupTies.areCut(partition.replica())) {
-            // Until the replica is closed, a move back can make it a voter again. Voters change only with the term.
-            BooleanSupplier mayVote = () -> partition.replica().role().term() != term;
-            return !mayVote.getAsBoolean() && remove(key, partition, mayVote);
+        if (replicas.contains(self)) {
+            releases.forget(key);
+        } else if (metadata.isOfThisLife() && (GroupTies.areCut(partition.replica()) || releases.isReleased(key))) {
+            boolean isCut = GroupTies.areCut(partition.replica());
+            // Voters change only with the term.
+            return remove(
+                    key,
+                    partition,
+                    () -> releases.isConfirmed(
+                            key, isCut && partition.replica().role().term() == term));
         }
         Optional<Throwable> fault = partition.replica().fault();
         if (fault.isPresent()) {
@@ -355,16 +362,18 @@ public final class PartitionHost implements AutoCloseable {
         }
     }
 
-    /** @param mayVote is asked once the replica is closed. The log of a possible voter stays, and is looked at again */
-    private boolean remove(PartitionKey key, HostedPartition partition, BooleanSupplier mayVote) {
+    /** @param isProven is asked once the replica is closed. Without proof the log stays, and is looked at again */
+    private boolean remove(PartitionKey key, HostedPartition partition, BooleanSupplier isProven) {
         troubles.forget(key);
+        releases.forget(key);
         hosted.remove(key);
         configured.remove(key);
         LogId log = partition.replica().id();
-        jobs.add(key, log, false, () -> delete(partition, mayVote), failure -> {
+        AtomicBoolean isDeleted = new AtomicBoolean();
+        jobs.add(key, log, false, () -> isDeleted.set(delete(partition, isProven)), failure -> {
             failure.ifPresent(e -> LOG.log(
                     Level.WARNING, "the log of " + partition.name() + " is not deleted yet: " + e.getMessage(), e));
-            if (failure.isPresent() || mayVote.getAsBoolean()) {
+            if (!isDeleted.get()) {
                 ties.closed(log);
             }
             agenda.again(key);
@@ -372,21 +381,23 @@ public final class PartitionHost implements AutoCloseable {
         return true;
     }
 
-    private void delete(HostedPartition partition, BooleanSupplier mayVote) {
+    private boolean delete(HostedPartition partition, BooleanSupplier isProven) {
         PartitionOpening.closeFailed(partition); // it may have failed for want of the space that this gives back
-        if (mayVote.getAsBoolean()) {
-            return;
+        if (!isProven.getAsBoolean()) {
+            return false;
         }
         synchronized (deletion) {
             storage.delete(partition.replica().id());
         }
         LOG.log(Level.INFO, "removed the replica of {0}", partition.name());
+        return true;
     }
 
     /** Stops changing anything; the partitions stay open. */
     @Override
     public void close() {
         worker.close();
+        releases.close();
         jobs.close();
     }
 }

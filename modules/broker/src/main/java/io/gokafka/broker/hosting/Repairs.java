@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +34,21 @@ public final class Repairs {
 
     private final Storage storage;
     private final InstantSource clock;
+    private final Consumer<LogId> keepEnd;
     private final Map<LogId, Deque<Instant>> done = new HashMap<>();
 
     /** Of the logs of a storage. */
     public Repairs(Storage storage, InstantSource clock) {
+        this(storage, clock, _ -> {});
+    }
+
+    /**
+     * Of the logs of a storage.
+     *
+     * @param keepEnd keeps the newest records of an intact log, because not every storage keeps a log that is set aside
+     */
+    public Repairs(Storage storage, InstantSource clock, Consumer<LogId> keepEnd) {
+        this.keepEnd = keepEnd;
         this.storage = storage;
         this.clock = clock;
     }
@@ -88,6 +100,9 @@ public final class Repairs {
 
     /** Sets a log aside, which is closed. */
     public void setAside(LogId id, Throwable damage) {
+        if (!isDamage(damage)) {
+            keepEnd.accept(id);
+        }
         String kept =
                 storage.setAside(id).map(place -> " (kept in " + place + ")").orElse("");
         LOG.log(

@@ -9,6 +9,7 @@ import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.api.transport.Transport;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.config.IdentityKeys;
@@ -17,12 +18,18 @@ import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.datadir.LostBrokers;
+import io.gokafka.broker.disk.DiskProbe;
 import io.gokafka.broker.disk.DiskSpace;
+import io.gokafka.broker.disk.DiskStates;
+import io.gokafka.broker.disk.SlowWrites;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.LocalResources;
 import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.hosting.CompactionSchedule;
+import io.gokafka.broker.hosting.CutRecords;
+import io.gokafka.broker.hosting.FullDisks;
+import io.gokafka.broker.hosting.GuardedStorage;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.PartitionFactory;
 import io.gokafka.broker.hosting.PartitionHost;
@@ -32,6 +39,7 @@ import io.gokafka.broker.hosting.RetentionSchedule;
 import io.gokafka.broker.hosting.Scrub;
 import io.gokafka.broker.hosting.SetAsideLogs;
 import io.gokafka.broker.hosting.SetAsideStorage;
+import io.gokafka.broker.hosting.SetAsideUpkeep;
 import io.gokafka.broker.http.Readiness;
 import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
@@ -39,6 +47,7 @@ import io.gokafka.broker.metadata.Controller;
 import io.gokafka.broker.metadata.MoveWatch;
 import io.gokafka.broker.metadata.ThrottleUpdates;
 import io.gokafka.broker.offline.Folders;
+import io.gokafka.broker.offline.SetAsideFolder;
 import io.gokafka.broker.partition.Background;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
@@ -79,12 +88,11 @@ final class BrokerCore implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(BrokerCore.class.getName());
 
     private static final Duration DISK_LOOK = Duration.ofSeconds(1);
-    private static final Duration ORPHAN_SEARCH = Duration.ofMinutes(1);
 
     private final BrokerConfig config;
     private final LoadedPlugins plugins;
     private final Identity identity;
-    private final Storage storage;
+    private final GuardedStorage storage;
     private final Consensus consensus;
     private final RequestRouter router;
     private final Closer parts = new Closer();
@@ -96,27 +104,40 @@ final class BrokerCore implements AutoCloseable {
     private final BrokerSecurity security;
     private final TopicIndex topics;
     private final ClientTransport connections;
+    private final Admission admission;
+    private final OwnProcess own;
+    private final List<Transport> transports;
+    private final SlowWrites writes = new SlowWrites();
+    private final SetAsideFolder setAside;
 
     BrokerCore(
             BrokerConfig config,
             LoadedPlugins plugins,
-            Identity identity,
-            Storage storage,
+            Admission admission,
+            Storage unguarded,
             Consensus consensus,
-            ClientTransport connections,
+            List<Transport> transports,
             RequestRouter router,
             TopicIndex topics,
             BrokerSecurity security) {
         this.security = security;
         this.topics = topics;
-        this.connections = connections;
+        this.admission = admission;
+        this.own = admission.calls().own();
+        this.transports = transports;
+        this.connections = admission.calls().connections();
         this.config = config;
         this.plugins = plugins;
-        this.identity = identity;
-        this.storage = storage;
+        this.identity = own.identity();
+        this.setAside = new SetAsideFolder(config.dataDirectory());
+        setAside.deleteUnfinished();
+        this.storage = new GuardedStorage(
+                unguarded,
+                new CutRecords(setAside, plugins.settings().get(IntegrityKeys.SET_ASIDE_BYTES), InstantSource.system()),
+                writes);
         this.consensus = consensus;
         this.router = router;
-        this.repairs = new Repairs(storage, InstantSource.system());
+        this.repairs = new Repairs(storage, InstantSource.system(), storage::keepEnd);
         this.space = new DiskSpace(
                 config.dataDirectory().toString(),
                 DiskSpace.Probe.of(config.dataDirectory()),
@@ -126,7 +147,7 @@ final class BrokerCore implements AutoCloseable {
                 identity.metadataVoters(),
                 repairs,
                 () -> ClusterMetadata.create(storage, consensus, config.topics(), InstantSource.system()));
-        this.peers = new Peers(plugins.betweenBrokers().name(), connections, metadata::image);
+        this.peers = new Peers(plugins.betweenBrokers().name(), connections, own.callable(metadata));
         topics.follow(metadata::image);
         security.follow(metadata::image);
         parts.add("metadata", metadata);
@@ -143,22 +164,13 @@ final class BrokerCore implements AutoCloseable {
             String version) {
         ClusterDirectory cluster = new ClusterDirectory(config.id(), identity.clusterId(), metadata, hosted, consensus);
         status.wire(cluster, metadata, hosted);
+        own.wire(metadata, consensus, cluster.disks());
         router.explainStart(status::waitsForMajority);
         topics.adviseBy(cluster);
-        parts.add("fencing", new Fencing(directory, identity.clusterId(), metadata, consensus, answers, running));
+        parts.add("fencing", new Fencing(directory, identity.clusterId(), metadata, consensus, answers, admission));
         openMetadata(directory, running);
         Optional<LostBrokerWatch> lost =
                 LostBrokers.read(directory.path()).map(found -> watch(found, cluster.otherClusters()));
-        parts.add(
-                "member contacts",
-                new MemberContacts(
-                        cluster,
-                        metadata,
-                        answers,
-                        peers.transport(),
-                        connections,
-                        config.joinAddresses(),
-                        () -> lost.map(LostBrokerWatch::addresses).orElse(Map.of())));
         ConsensusLimits limits = new ConsensusLimits(
                 plugins.consensus().name(),
                 plugins.consensus().supportsLeadAlone(),
@@ -168,11 +180,19 @@ final class BrokerCore implements AutoCloseable {
 
         KernelServices kernel = KernelServices.of(version, cluster, peers, space, security, router);
         parts.add("leader reports", kernel.reports());
+        parts.add(
+                "member contacts",
+                new MemberContacts(
+                        kernel,
+                        admission,
+                        answers,
+                        config.joinAddresses(),
+                        () -> lost.map(LostBrokerWatch::addresses).orElse(Map.of())));
         boolean holdsLevel = plugins.settings().get(IdentityKeys.HOLD_FEATURE_LEVEL);
         RequestHandlers.add(
                 kernel,
                 topics,
-                new BrokerRemoval(config.id(), metadata, consensus, peers::topicsOf),
+                new BrokerRemoval(config.id(), metadata, consensus, peers::topicsOf, peers::logsOf),
                 new BrokerSettings(plugins.settings(), plugins.keys()),
                 plugins.names(),
                 limits,
@@ -186,6 +206,7 @@ final class BrokerCore implements AutoCloseable {
 
         PartitionHost host = openPartitions(kernel, installed);
         startLogJobs(directory, host);
+        startDiskJobs(kernel, status, host, running);
         startClusterJobs(holdsLevel);
         for (Worker job : installed.jobs()) {
             job.begin();
@@ -194,7 +215,6 @@ final class BrokerCore implements AutoCloseable {
         status.serve(installed.routes());
         register(directory, endpoints, kernel, status, running, lost);
         var _ = running.ready().thenRun(() -> answers.member(identity.clusterId(), List.of()));
-        parts.add("orphan search", Worker.start("orphans", ORPHAN_SEARCH, () -> deleteOrphans(host)));
     }
 
     private void openMetadata(DataDirectory directory, RunningBroker running) {
@@ -233,7 +253,16 @@ final class BrokerCore implements AutoCloseable {
         parts.add("open partitions", this::closePartitions); // closed after the host that opens them
         return parts.add(
                 "partitions",
-                new PartitionHost(config.id(), metadata, consensus, storage, factory, hosted, repairs, space));
+                new PartitionHost(
+                        config.id(),
+                        metadata,
+                        consensus,
+                        storage,
+                        factory,
+                        hosted,
+                        repairs,
+                        space,
+                        kernel.partitionLeaders()));
     }
 
     private void startLogJobs(DataDirectory directory, PartitionHost host) {
@@ -257,6 +286,28 @@ final class BrokerCore implements AutoCloseable {
                         config.retention().compactionMemory()));
     }
 
+    private void startDiskJobs(KernelServices kernel, StatusView status, PartitionHost host, RunningBroker running) {
+        DiskStates disks = kernel.directory().disks();
+        StalledDisk stalled =
+                parts.add("stalled disk", new StalledDisk(kernel, consensus, admission.calls(), transports, status));
+        Duration timeout = plugins.settings().get(IntegrityKeys.DISK_STALL_TIMEOUT);
+        parts.add("disk probe", new DiskProbe(own.progress()::advance, timeout, writes, stalled::onState));
+        FullDisks full =
+                new FullDisks(config.id(), disks, consensus, this::replicas, hosted, kernel.partitionLeaders());
+        parts.add("full disks", Worker.start("full-disks", DISK_LOOK, full::pass));
+        SetAsideUpkeep upkeep = new SetAsideUpkeep(
+                setAside,
+                host,
+                disks,
+                space,
+                plugins.settings().get(IntegrityKeys.SET_ASIDE_BYTES),
+                InstantSource.system());
+        Worker worker = parts.add(
+                "set aside",
+                Worker.start("set-aside", SetAsideUpkeep.INTERVAL, () -> upkeep.pass(metadata.isOfThisLife())));
+        var _ = running.ready().thenRun(worker::wake);
+    }
+
     private void startClusterJobs(boolean holdsLevel) {
         BrokerId self = config.id();
         parts.add("controller", new Controller(metadata, consensus));
@@ -273,10 +324,6 @@ final class BrokerCore implements AutoCloseable {
             StatusView status,
             RunningBroker running,
             Optional<LostBrokerWatch> lost) {
-        RecoveryFence fence = parts.add(
-                "recovery fence",
-                new RecoveryFence(
-                        directory, metadata, consensus, peers.transport(), new Inquiry(connections), running::refuse));
         Membership membership = parts.add(
                 "membership",
                 new Membership(
@@ -296,7 +343,8 @@ final class BrokerCore implements AutoCloseable {
                 running.refuse(refusal);
             } else if (fault != null) {
                 running.fail(fault);
-            } else if (fence.allowsService()) {
+            } else if (admission.allowsService(
+                    MemberContacts.addresses(metadata.image().brokers(), peers.transport()))) {
                 router.open(kernel.failures());
                 status.set(new Readiness.Ready());
                 running.ready().complete(null);
@@ -361,13 +409,6 @@ final class BrokerCore implements AutoCloseable {
     private void failReplicas(StorageException why) {
         for (Replica replica : replicas()) {
             Thread.ofVirtual().name("fail-" + replica.id()).start(() -> replica.fail(why));
-        }
-    }
-
-    /** Topics may be deleted while this broker is down, or does not have them open. */
-    private void deleteOrphans(PartitionHost host) {
-        if (router.isOpen() && metadata.isOfThisLife()) {
-            host.deleteOrphans();
         }
     }
 

@@ -21,10 +21,12 @@ import io.gokafka.api.transport.TransportException;
 import io.gokafka.api.transport.TransportProvider;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.IdentityKeys;
+import io.gokafka.broker.config.IntegrityKeys;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.datadir.ConsensusFile;
 import io.gokafka.broker.datadir.DataDirectory;
+import io.gokafka.broker.datadir.FencedFile;
 import io.gokafka.broker.datadir.FoundersFile;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.extension.BrokerFeature;
@@ -33,24 +35,32 @@ import io.gokafka.broker.http.HttpHandler;
 import io.gokafka.broker.http.HttpServer;
 import io.gokafka.broker.http.KnownHosts;
 import io.gokafka.broker.http.StatusHandler;
+import io.gokafka.broker.identity.DiskProgress;
+import io.gokafka.broker.offline.StoredAddresses;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.security.OpenPorts;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a broker, in this order: configuration, plugins and features; the data directory's lock; listeners (so that an address in use stops the
- * start before anything is changed; they refuse requests until the end); the cluster's identity, by joining or founding if need be ({@link ClusterEntry}); storage and
+ * start before anything is changed; they refuse requests until the end); the cluster's identity, by joining or founding if need be ({@link ClusterEntry}); the {@link Admission} of
+ * this process; storage and
  * consensus; and the core on top ({@link BrokerCore}).
  */
 public final class BrokerStartup {
@@ -65,6 +75,9 @@ public final class BrokerStartup {
     private final RequestRouter router = new RequestRouter();
     private final TopicIndex topics = new TopicIndex();
     private final Map<String, HostPort> endpoints = new LinkedHashMap<>();
+    private final List<Transport> transports = new ArrayList<>();
+    private long createdAt;
+    private @Nullable OwnProcess own;
 
     private BrokerStartup(LoadedPlugins plugins, List<BrokerFeature> features, String version) {
         this.plugins = plugins;
@@ -101,17 +114,15 @@ public final class BrokerStartup {
     private RunningBroker start() throws InterruptedException {
         BrokerId self = config.id();
         DataDirectory directory = parts.add("data directory", DataDirectory.open(config.dataDirectory(), self));
-        RecoveryFence.checkStart(directory);
+        createdAt = directory.identity().isPresent() ? 0 : System.currentTimeMillis();
+        Admission.checkStored(directory.path());
         ConsensusFile.claim(directory, plugins.consensus().name());
         StatusView status = new StatusView(self);
         BrokerSecurity security =
                 parts.add("security", new BrokerSecurity(plugins.settings(), router::isOpen, InstantSource.system()));
         features.forEach(feature -> feature.addRules(security.featureRules()));
         FeatureList instances = FeatureList.create(features, plugins.settings(), topics);
-        directory.identity().ifPresent(known -> {
-            Fencing.refuseFenced(directory, known);
-            announce(directory, known);
-        });
+        directory.identity().ifPresent(known -> announce(directory, known));
         answers.addTo(router);
         FormerPeers formerPeers = parts.add("former peers", formerPeers(directory, security.ports()));
         listen(status, security, instances);
@@ -120,17 +131,23 @@ public final class BrokerStartup {
         answers.listening(new DescribeFounding.Founder(self, directory.directoryId(), endpoints));
         ClientTransport connections = parts.add("connections", plugins.connect(security.toPeers()));
         Identity identity = identity(directory, connections, security.toPeers(), formerPeers);
+        RunningBroker running = new RunningBroker(info, config.dataDirectory(), parts);
+        Admission admission = new Admission(
+                directory, config, new MemberCalls(process(directory, identity), connections), answers, running);
+        admission.await();
         Storage storage = parts.add(
                 "storage",
                 new StorageRepair(directory, identity, Clock.systemUTC())
                         .open(folder -> plugins.storage()
                                 .open(new StorageContext(folder, plugins.settings(), Clock.systemUTC()))));
+        beginHistory(directory, identity, storage);
         Consensus consensus = parts.add("consensus", instances.watch(startConsensus(identity, security.ports())));
-        RunningBroker running = new RunningBroker(info, config.dataDirectory(), parts);
+
         BrokerCore core =
-                new BrokerCore(config, plugins, identity, storage, consensus, connections, router, topics, security);
+                new BrokerCore(config, plugins, admission, storage, consensus, transports, router, topics, security);
         parts.add("core", core);
         directory.store(identity); // of a new cluster only now: a start that has failed by here founds none
+        directory.forgetId();
         announce(directory, identity);
         try {
             core.start(directory, endpoints, answers, status, instances, running, version);
@@ -147,7 +164,7 @@ public final class BrokerStartup {
         StatusHandler routes = new StatusHandler(status, security.ports(), KnownHosts.of(plugins.settings()));
         HttpServer http =
                 parts.add("status server", HttpServer.start(config.listeners().http(), routes, security.ports()));
-        List<Transport> started = new ArrayList<>();
+
         for (TransportProvider provider : plugins.transports()) {
             TransportContext context = new TransportContext(
                     guarded,
@@ -159,10 +176,10 @@ public final class BrokerStartup {
             endpoints.put(provider.name(), transport.advertisedAddress());
             transport.namedListeners().forEach((name, address) -> endpoints.put(provider.name() + "." + name, address));
             transport.plainAddresses().forEach(address -> open.add(provider.name(), address));
-            started.add(transport);
+            transports.add(transport);
         }
-        started.forEach(transport -> transport.offerForeignConnectionsTo(
-                connection -> started.stream().anyMatch(other -> other.adopt(connection))));
+        transports.forEach(transport -> transport.offerForeignConnectionsTo(
+                connection -> transports.stream().anyMatch(other -> other.adopt(connection))));
         HostPort httpAdvertised = config.listeners().httpAdvertised(http.boundAddress());
         instances.ports().forEach(port -> listen(port, guarded, security, httpAdvertised.host()));
         if (!security.ports().isRequired()) {
@@ -186,7 +203,58 @@ public final class BrokerStartup {
     }
 
     private void announce(DataDirectory directory, Identity stored) {
+        answers.reportsBy(process(directory, stored));
+        answers.fenced(FencedFile.read(directory, stored.clusterId()));
         answers.member(stored.clusterId(), FoundersFile.read(directory, stored));
+    }
+
+    private OwnProcess process(DataDirectory directory, Identity identity) {
+        if (own == null) {
+            DiskProgress progress = new DiskProgress(directory.path(), identity, createdAt);
+            if (plugins.settings()
+                    .get(IntegrityKeys.ADMIT_DISK)
+                    .contains(progress.history().token())) {
+                LOG.log(
+                        Level.WARNING,
+                        "admit-disk is set, so acknowledged records may be lost; the value is void after this start");
+                progress.forgive(System.currentTimeMillis());
+            }
+            if (progress.addresses().size() < identity.peers().size()
+                    && identity.peers().size() > 1
+                    && !ClusterGeneration.of(identity.clusterId()).isFork()) {
+                Map<BrokerId, HostPort> members = new HashMap<>(progress.addresses());
+                members.putAll(storedMembers(directory, identity));
+                progress.members(members);
+            }
+            own = new OwnProcess(identity, progress);
+        }
+        return own;
+    }
+
+    /** A directory of an earlier version has the members' addresses only in its metadata. */
+    private Map<BrokerId, HostPort> storedMembers(DataDirectory directory, Identity identity) {
+        Path folder = directory.path().resolve(identity.storageFolder());
+        return Files.isDirectory(folder)
+                        && identity.storage().equals(plugins.storage().name())
+                ? StoredAddresses.read(
+                        plugins.storage(),
+                        new StorageContext(folder, plugins.settings(), Clock.systemUTC()),
+                        plugins.betweenBrokers().name())
+                : Map.of();
+    }
+
+    /** Stores this start. A full disk must not keep the broker from starting, and the disk's probe tries again. */
+    private void beginHistory(DataDirectory directory, Identity identity, Storage storage) {
+        DiskProgress progress = process(directory, identity).progress();
+        if (progress.history().marks().isEmpty()
+                && !FoundersFile.read(directory, identity).isEmpty()) {
+            MetadataVote.giveToFounder(storage);
+        }
+        try {
+            progress.advance(() -> {});
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "this start is not stored yet: {0}", e.toString());
+        }
     }
 
     /** Without join-addr, the wait runs beside the start of the listeners. */

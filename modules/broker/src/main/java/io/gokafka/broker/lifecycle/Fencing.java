@@ -1,10 +1,8 @@
 package io.gokafka.broker.lifecycle;
 
-import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.FencedFile;
-import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ReplacementDecisions;
 import io.gokafka.broker.thread.Worker;
@@ -30,7 +28,7 @@ final class Fencing implements AutoCloseable {
     private final ClusterMetadata metadata;
     private final Consensus consensus;
     private final PeerAnswers own;
-    private final RunningBroker running;
+    private final Admission admission;
     private final Worker worker;
 
     /** To be made before any replica takes part in its group. */
@@ -40,63 +38,32 @@ final class Fencing implements AutoCloseable {
             ClusterMetadata metadata,
             Consensus consensus,
             PeerAnswers own,
-            RunningBroker running) {
+            Admission admission) {
         this.directory = directory;
         this.clusterId = clusterId;
         this.metadata = metadata;
         this.consensus = consensus;
         this.own = own;
-        this.running = running;
-        fence(FencedFile.read(directory, clusterId));
+        this.admission = admission;
+        consensus.fence(Set.copyOf(own.fenced()));
         this.worker = Worker.start("fencing", INTERVAL, this::pass);
         metadata.onChange(image -> {
             if (!image.fenced().isEmpty()) {
                 worker.wake();
             }
         });
-        var _ = own.fencedItself().thenRun(worker::wake);
-    }
-
-    /** Throws {@link ConfigException} when an earlier start has learned that the directory was replaced. */
-    static void refuseFenced(DataDirectory directory, Identity identity) {
-        if (FencedFile.read(directory, identity.clusterId()).contains(directory.directoryId())) {
-            throw refusal(directory);
-        }
-    }
-
-    private static ConfigException refusal(DataDirectory directory) {
-        return new ConfigException("data directory "
-                + directory.path().toAbsolutePath().normalize()
-                + " is fenced: the cluster has replaced it by another directory with the same broker id."
-                + " Start the broker on that directory, or on a new, empty one");
-    }
-
-    private void fence(List<UUID> directories) {
-        consensus.fence(Set.copyOf(directories));
-        own.fenced(directories);
     }
 
     private void pass() {
         List<UUID> known = own.fenced();
         List<UUID> named = metadata.image().fenced();
-        own.heardOfFenced(named);
-        if (own.fencedItself().isDone()) {
-            stop();
-        } else if (!known.containsAll(named)) {
+        if (!known.containsAll(named)) {
             List<UUID> all = ReplacementDecisions.latest(
                     Stream.concat(known.stream(), named.stream()).toList());
             consensus.fence(Set.copyOf(all)); // also when the disk is full
             FencedFile.write(directory, clusterId, all);
             own.fenced(all);
-        }
-    }
-
-    private void stop() {
-        try {
-            FencedFile.write(directory, clusterId, List.of(directory.directoryId()));
-            directory.forgetId();
-        } finally {
-            running.refuse(refusal(directory));
+            admission.judge(List.of());
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Warns when a broker that a recovery left out serves clients again. Earlier versions have no {@link RecoveryFence}, so only an operator can
+ * Warns when a broker that a recovery left out serves clients again. Earlier versions do not notice a recovery, so only an operator can
  * stop such a broker.
  *
  * <p>Threading: {@link #look} is for one worker, the other methods for any thread.

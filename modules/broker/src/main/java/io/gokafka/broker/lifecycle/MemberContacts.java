@@ -1,14 +1,14 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.request.ContactBroker;
-import io.gokafka.api.request.RequestException;
-import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.api.request.BrokerReport;
+import io.gokafka.api.request.BrokerReport.Stage;
 import io.gokafka.broker.datadir.ClusterGeneration;
-import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.request.ClusterDirectory;
+import io.gokafka.broker.identity.Applicant.Answer;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
+import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -17,14 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * Calls at the addresses of the members that this broker misses ({@link ContactBroker}). While the metadata has no leader, this broker may
- * be fenced without knowing it, so it calls all members. A broker that has not loaded the metadata calls the members that its
- * log names, and the addresses of {@code join-addr}.
+ * Keeps calling the other members. A missing member is called often, so that an empty broker at its address finds the cluster. The members in reach
+ * are called in turn, to see how far their disks have come and how healthy those are. {@link Admission} judges this process by each answer.
  *
  * <p>Threading: one worker makes the calls, and does not wait for their answers.
  */
@@ -34,107 +33,136 @@ final class MemberContacts implements AutoCloseable {
     /** Several calls fit into the default of {@code founding-wait}. */
     private static final Duration INTERVAL = Duration.ofMillis(400);
 
-    private static final Duration ONE_TRY = Duration.ofSeconds(3);
+    /** A member in reach is called in every third pass, or less often in a large cluster. */
+    private static final int MIN_PASSES = 3;
 
-    /** A start and an election are over by then. */
-    private static final int PASSES_WITHOUT_LEADER = 5;
+    private static final int CALLS_A_PASS = 4;
 
-    private final ClusterDirectory cluster;
-    private final ClusterMetadata metadata;
+    private final KernelServices kernel;
+    private final Admission admission;
+    private final OwnProcess own;
+    private final PeerAnswers answers;
+    private final Supplier<ClusterImage> image;
     private final LoggedMembers logged;
-    private final PeerAnswers own;
-    private final String transport;
-    private final ClientTransport connections;
     private final List<HostPort> joinAddresses;
     private final Supplier<Map<BrokerId, HostPort>> lost;
-    private final BrokerId self;
-    private final String clusterId;
     private final Set<HostPort> calling = ConcurrentHashMap.newKeySet();
     private final Set<HostPort> foreign = ConcurrentHashMap.newKeySet();
     private final Worker worker;
-    private int leaderlessPasses;
+    private long passes;
 
     /** @param lost the brokers that a recovery left out; they are called too, so that none founds a cluster on an empty disk */
     MemberContacts(
-            ClusterDirectory cluster,
-            ClusterMetadata metadata,
-            PeerAnswers own,
-            String transport,
-            ClientTransport connections,
+            KernelServices kernel,
+            Admission admission,
+            PeerAnswers answers,
             List<HostPort> joinAddresses,
             Supplier<Map<BrokerId, HostPort>> lost) {
-        this.lost = lost;
-        this.cluster = cluster;
-        this.metadata = metadata;
-        this.logged = new LoggedMembers(metadata);
-        this.own = own;
-        this.transport = transport;
-        this.connections = connections;
+        this.kernel = kernel;
+        this.admission = admission;
+        this.own = admission.calls().own();
+        this.answers = answers;
+        this.image = own.callable(kernel.metadata());
+        this.logged = new LoggedMembers(kernel.metadata());
         this.joinAddresses = joinAddresses;
-        this.self = own.describe().broker().id();
-        this.clusterId = own.describe().clusterId().orElseThrow();
+        this.lost = lost;
         this.worker = Worker.start("member-contacts", INTERVAL, this::pass);
     }
 
+    /** Where members take the requests of a transport. */
+    static Map<BrokerId, HostPort> addresses(List<BrokerRegistered> members, String transport) {
+        Map<BrokerId, HostPort> addresses = new TreeMap<>();
+        members.forEach(member -> Optional.ofNullable(member.endpoints().get(transport))
+                .ifPresent(address -> addresses.put(member.id(), address)));
+        return addresses;
+    }
+
     private void pass() {
-        leaderlessPasses = metadata.leader().isPresent() ? 0 : leaderlessPasses + 1;
-        boolean callsAll = leaderlessPasses > 0 && leaderlessPasses % PASSES_WITHOUT_LEADER == 0;
-        List<BrokerInfo> members = cluster.brokers();
-        for (BrokerInfo member : members) {
-            if (!member.id().equals(self) && (callsAll || !member.alive())) {
-                member.endpoint(transport).ifPresent(address -> call(address, member.id(), members));
-            }
-        }
+        passes++;
+        boolean isCurrent = kernel.metadata().isOfThisLife(); // before the image is taken
+        Map<BrokerId, HostPort> members =
+                addresses(image.get().brokers(), kernel.peers().transport());
+        callMembers(members);
         lost.get().forEach((broker, address) -> call(address, broker, members));
-        if (callsAll && !metadata.isOfThisLife()) {
-            // The log may name brokers that were removed. A call under this broker's own name invites none of them.
-            logged.get().stream()
-                    .flatMap(member -> Stream.ofNullable(member.endpoints().get(transport)))
-                    .forEach(address -> call(address, self, List.of()));
-            joinAddresses.forEach(address -> call(address, self, List.of()));
+        if (isCurrent) {
+            own.progress().members(members);
+        } else if (passes % MIN_PASSES == 0 && kernel.metadata().leader().isEmpty()) {
+            // The log may name brokers that were removed, so these calls invite nobody.
+            addresses(logged.get(), kernel.peers().transport()).values().forEach(this::ask);
+            joinAddresses.forEach(this::ask);
+        }
+        answers.takeClaimants().stream().limit(CALLS_A_PASS).forEach(this::ask);
+    }
+
+    private void callMembers(Map<BrokerId, HostPort> members) {
+        int period = Math.max(MIN_PASSES, members.size() / CALLS_A_PASS);
+        long turn = passes;
+        for (Map.Entry<BrokerId, HostPort> member : members.entrySet()) {
+            boolean isDue = turn++ % period == 0 || !kernel.directory().isReachable(member.getKey());
+            if (isDue && !member.getKey().equals(kernel.self())) {
+                call(member.getValue(), member.getKey(), members);
+            }
         }
     }
 
-    private void call(HostPort address, BrokerId expected, List<BrokerInfo> members) {
+    private void ask(HostPort address) {
+        call(address, kernel.self(), Map.of());
+    }
+
+    private void call(HostPort address, BrokerId expected, Map<BrokerId, HostPort> members) {
         if (!calling.add(address)) {
             return;
         }
-        List<HostPort> others = members.stream()
-                .filter(member -> !member.id().equals(expected))
-                .sorted(Comparator.comparing(member -> !member.alive()))
-                .flatMap(member -> member.endpoint(transport).stream())
+        List<HostPort> others = members.entrySet().stream()
+                .filter(member -> !member.getKey().equals(expected))
+                .sorted(Comparator.comparing(member -> !kernel.directory().isReachable(member.getKey())))
+                .map(Map.Entry::getValue)
                 .toList();
-        ContactBroker request = new ContactBroker(clusterId, expected, others);
         Thread.ofVirtual().name("contact-" + address).start(() -> {
             try {
-                heard(address, expected, ClusterJoin.submit(connections, address, request, ONE_TRY));
-            } catch (RequestException | InterruptedException e) {
-                LOG.log(Level.TRACE, "{0} does not answer: {1}", address, e.getMessage());
+                Optional<Answer> answer = admission.calls().call(address, expected, others);
+                answer.ifPresent(heard -> admission.judge(List.of(heard)));
+                if (!expected.equals(kernel.self())) {
+                    answer.ifPresentOrElse(
+                            heard -> note(expected, heard),
+                            () -> kernel.directory().disks().forget(expected));
+                }
             } finally {
                 calling.remove(address);
             }
         });
     }
 
-    private void heard(HostPort address, BrokerId expected, ContactBroker.Result answer) {
-        if (answer.clusterId().equals(Optional.of(clusterId))) {
-            foreign.remove(address);
-            own.heardOfFenced(answer.fenced());
-        } else if (answer.clusterId().isPresent()
-                && !ClusterGeneration.isRecoveryBetween(
-                        clusterId, answer.clusterId().get()) // see RecoveryFence
-                && !expected.equals(self)) {
-            cluster.otherClusters().answered();
-            if (!foreign.add(address)) {
-                return;
+    private void note(BrokerId expected, Answer answer) {
+        String clusterId = own.identity().clusterId();
+        if (answer.clusterId().equals(clusterId)) {
+            foreign.remove(answer.address());
+            noteDisk(expected, answer);
+        } else if (!ClusterGeneration.isRecoveryBetween(clusterId, answer.clusterId())) {
+            kernel.directory().otherClusters().answered();
+            if (foreign.add(answer.address())) {
+                LOG.log(
+                        Level.WARNING,
+                        "{0} is the address of the member {1}, but the broker there belongs to cluster {2}. If that broker"
+                                + " is meant for this cluster, start it on its volume, or else with an empty --data-dir",
+                        answer.address(),
+                        expected,
+                        answer.clusterId());
             }
-            LOG.log(
-                    Level.WARNING,
-                    "{0} is the address of the member {1}, but the broker there belongs to cluster {2}. If that broker"
-                            + " is meant for this cluster, start it with an empty --data-dir",
-                    address,
-                    expected,
-                    answer.clusterId().get());
+        }
+    }
+
+    /** Only the process that the current metadata names speaks for a member. */
+    private void noteDisk(BrokerId expected, Answer answer) {
+        BrokerReport report = answer.report();
+        boolean isMember = kernel.metadata().isOfThisLife()
+                && image.get()
+                        .broker(expected)
+                        .filter(member -> member.directory().equals(report.directory()))
+                        .isPresent();
+        if (isMember && report.stage() != Stage.STARTING) {
+            own.progress().saw(expected, answer.disk());
+            kernel.directory().disks().set(expected, report.disk());
         }
     }
 

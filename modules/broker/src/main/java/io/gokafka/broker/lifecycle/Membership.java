@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Keeps this broker a member: registers its addresses, follows the addresses of the others, and notices when it was taken out.
@@ -151,9 +150,9 @@ final class Membership implements AutoCloseable {
     }
 
     private void followPeers(ClusterImage image) {
-        Map<BrokerId, HostPort> peers = image.brokers().stream()
-                .filter(b -> b.endpoints().containsKey(BrokerInfo.RAFT))
-                .collect(Collectors.toMap(b -> b.id(), b -> b.endpoints().get(BrokerInfo.RAFT)));
+        Map<BrokerId, HostPort> peers = new HashMap<>(identity().peers()); // a member of a fork has no address at first
+        peers.keySet().removeIf(peer -> image.broker(peer).isEmpty());
+        peers.putAll(MemberContacts.addresses(image.brokers(), BrokerInfo.RAFT));
         Identity member = identity().asMember(peers, metadata.voters());
         Map<BrokerId, HostPort> lostNow = lost.get();
         if (!member.equals(identity()) || !lostNow.equals(lostCalled)) {

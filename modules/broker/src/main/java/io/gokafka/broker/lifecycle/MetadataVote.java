@@ -1,11 +1,17 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.LogId;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.Vote;
 import io.gokafka.broker.hosting.Repairs;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Gives the metadata's log a vote again when no leader can feed it. A log with entries and without a vote is blank: the storage has found that
@@ -54,6 +60,18 @@ final class MetadataVote {
                     "the metadata''s log has no vote, and waits for a leader among {0}. If all of them run and none"
                             + " leads, start this broker once with --set metadata-accept-loss=true",
                     voters);
+        }
+    }
+
+    /**
+     * Lets a founder count from its first start on, because its disk has forgotten nothing. A blank founder that missed the first election could
+     * not vote, and one lost disk would then leave the others without a majority for good.
+     */
+    static void giveToFounder(Storage storage) {
+        try (ReplicaStore store = storage.open(LogId.CLUSTER, LogConfig.DEFAULT)) {
+            if (store.log().bounds().lastIndex() == 0 && store.votes().load().equals(Vote.NONE)) {
+                store.votes().store(new Vote(1, Optional.empty()));
+            }
         }
     }
 

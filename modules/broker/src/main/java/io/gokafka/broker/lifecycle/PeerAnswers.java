@@ -1,6 +1,7 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
 import io.gokafka.api.request.ContactBroker;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.DescribeFounding.Founder;
@@ -25,7 +26,8 @@ final class PeerAnswers {
 
     private final BrokerId id;
     private final String consensus;
-    private final CompletableFuture<Void> fencedItself = new CompletableFuture<>();
+    private Optional<OwnProcess> process = Optional.empty();
+    private List<HostPort> claimants = List.of();
     private @Nullable Founder self;
     private Optional<String> clusterId = Optional.empty();
     private Optional<UUID> freeToken = Optional.empty();
@@ -93,44 +95,47 @@ final class PeerAnswers {
         return fenced;
     }
 
-    /**
-     * Takes note of the data directories that a member of this broker's cluster knows to be replaced. A fence is final, so the list must
-     * come from the metadata, or from an answer to this broker's own call. A request could be any client's.
-     */
-    void heardOfFenced(List<UUID> directories) {
-        if (directories.contains(self().directory())) {
-            fencedItself.complete(null);
-        }
+    /** The process has a cluster, and tells callers of itself from now on. */
+    synchronized void reportsBy(OwnProcess own) {
+        process = Optional.of(own);
     }
 
-    /** Completes when the broker has learned that its own data directory was replaced. */
-    CompletableFuture<Void> fencedItself() {
-        return fencedItself;
+    /** Where the brokers run whose last call has challenged this process. The call proves nothing: ask there. */
+    synchronized List<HostPort> takeClaimants() {
+        List<HostPort> taken = claimants;
+        claimants = List.of();
+        return taken;
     }
 
     synchronized DescribeFounding.Result describe() {
         return new DescribeFounding.Result(self(), clusterId, freeToken, listed, founders, Optional.of(consensus));
     }
 
-    ContactBroker.Result contact(ContactBroker request) {
+    synchronized ContactBroker.Result contact(ContactBroker request) {
         Optional<String> own = note(request);
+        if (process.filter(member -> member.isChallengedBy(request)).isPresent()) {
+            claimants = request.joinAddresses();
+        }
         boolean isOfSameCluster = own.equals(Optional.of(request.clusterId()));
-        return new ContactBroker.Result(own, isOfSameCluster ? fenced() : List.of());
+        return new ContactBroker.Result(
+                own, isOfSameCluster ? fenced() : List.of(), process.map(member -> member.report(request)));
     }
 
     private synchronized Optional<String> note(ContactBroker request) {
         if (!request.id().equals(self().id())) {
             return clusterId; // the address was given to this broker, and the caller's member is elsewhere
         }
+        if (request.caller().equals(Optional.of(id))) {
+            return clusterId; // a question, and no invitation
+        }
         if (clusterId.isEmpty()) {
             invitation = Optional.of(request);
             freeToken = Optional.empty();
         } else if (!clusterId.get().equals(request.clusterId())
-                && !ClusterGeneration.isRecoveryBetween(clusterId.get(), request.clusterId()) // see RecoveryFence
-                && !hasWarned) {
-            hasWarned = true;
+                && !ClusterGeneration.isRecoveryBetween(clusterId.get(), request.clusterId())) {
+
             LOG.log(
-                    Level.WARNING,
+                    hasWarned ? Level.DEBUG : Level.WARNING,
                     "this broker belongs to cluster {0}, but cluster {1} expects its member {2} at this address. The"
                             + " two clusters share no data. If this broker is meant for cluster {1}, start it with an"
                             + " empty --data-dir. Otherwise stop the brokers at {3}",
@@ -138,6 +143,7 @@ final class PeerAnswers {
                     request.clusterId(),
                     id,
                     request.joinAddresses());
+            hasWarned = true;
         }
         return clusterId;
     }

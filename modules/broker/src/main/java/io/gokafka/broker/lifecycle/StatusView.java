@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the status server shows; before the broker is wired, that it is starting. */
@@ -39,6 +40,7 @@ final class StatusView implements StatusSource {
     private volatile Optional<BrokerInfo> info = Optional.empty();
     private volatile @Nullable Sources sources;
     private volatile @Nullable List<HttpRoutes> routes;
+    private volatile Optional<String> suspension = Optional.empty();
     private volatile Readiness readiness = new Readiness.NotReady("starting up");
 
     StatusView(BrokerId self) {
@@ -77,12 +79,21 @@ final class StatusView implements StatusSource {
         return Optional.empty();
     }
 
+    /** Sets or ends a reason for which the broker serves nobody for a while. */
+    void suspend(Optional<String> why) {
+        suspension = why;
+    }
+
     void set(Readiness now) {
         readiness = now;
     }
 
     @Override
     public Readiness readiness() {
+        return suspension.<Readiness>map(Readiness.NotReady::new).orElseGet(this::readinessInService);
+    }
+
+    private Readiness readinessInService() {
         Sources from = sources;
         if (readiness instanceof Readiness.Ready
                 && from != null
@@ -97,7 +108,17 @@ final class StatusView implements StatusSource {
 
     @Override
     public List<String> replicasNotInSync() {
-        return Objects.requireNonNull(sources, "a ready broker is wired").inSync.replicasNotInSync();
+        Sources from = Objects.requireNonNull(sources, "a ready broker is wired");
+        return Stream.concat(diskProblem(from).stream(), from.inSync.replicasNotInSync().stream())
+                .toList();
+    }
+
+    private Optional<String> diskProblem(Sources from) {
+        return switch (from.directory.disks().of(self)) {
+            case FULL -> Optional.of("the disk is full");
+            case STALLED -> Optional.of("the disk is stalled");
+            case WELL, SLOW -> Optional.empty();
+        };
     }
 
     /** Whether the metadata has no leader, although a usual start would be over by now. */
@@ -109,9 +130,10 @@ final class StatusView implements StatusSource {
     }
 
     /** Which partitions do not work here that should: other brokers may have them, so this one is of use all the same. */
-    private static List<String> remarks(Sources from) {
+    private List<String> remarks(Sources from) {
         Map<PartitionKey, Absence> absences = from.hosted.absences().all();
         List<String> remarks = new ArrayList<>();
+        diskProblem(from).ifPresent(remarks::add);
         absences.entrySet().stream()
                 .limit(MOST_REMARKS)
                 .map(absence -> name(from, absence.getKey()) + " does not work here: "

@@ -5,6 +5,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.GroupStatus;
+import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RemoveBroker;
@@ -14,7 +15,9 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -44,14 +47,22 @@ public final class BrokerRemoval {
         Metadata.Result ask(BrokerId broker) throws InterruptedException;
     }
 
+    /** How full the brokers' disks are. */
+    public interface Disks {
+        /** Asks a broker for its disk and its logs. */
+        DescribeLogs.Result ask(BrokerId broker) throws InterruptedException;
+    }
+
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final Consensus consensus;
     private final View view;
+    private final Disks disks;
     private final CancelledRemovals cancelled = new CancelledRemovals(System::nanoTime);
 
     /** Makes one. */
-    public BrokerRemoval(BrokerId self, ClusterMetadata metadata, Consensus consensus, View view) {
+    public BrokerRemoval(BrokerId self, ClusterMetadata metadata, Consensus consensus, View view, Disks disks) {
+        this.disks = disks;
         this.self = self;
         this.metadata = metadata;
         this.consensus = consensus;
@@ -102,9 +113,10 @@ public final class BrokerRemoval {
 
     private void removeNow(BrokerId id, CancelledRemovals.Attempt attempt) throws InterruptedException {
         handOverIfSelf(id);
+        Map<BrokerId, DescribeLogs.Result> usage = usage(id);
         metadata.change(image -> {
                     checkNotLate(id, attempt);
-                    return RemovalDecisions.drain(image, id, consensus.reachable());
+                    return RemovalDecisions.drain(image, id, consensus.reachable(), new DiskRoom(image, usage));
                 })
                 .join();
         long deadline = System.nanoTime() + PATIENCE.toNanos();
@@ -123,6 +135,18 @@ public final class BrokerRemoval {
             Thread.sleep(PAUSE);
         }
         metadata.change(image -> complete(image, id)).join();
+    }
+
+    /** Fails when a broker that is up does not answer. A repeated request has nothing left to place, and asks nobody. */
+    private Map<BrokerId, DescribeLogs.Result> usage(BrokerId leaving) throws InterruptedException {
+        ClusterImage image = metadata.image();
+        Map<BrokerId, DescribeLogs.Result> usage = new HashMap<>();
+        if (image.broker(leaving).filter(member -> !member.draining()).isPresent()) {
+            for (BrokerId broker : ClusterDecisions.candidates(image, consensus.reachable())) {
+                usage.put(broker, disks.ask(broker));
+            }
+        }
+        return usage;
     }
 
     /** The image that was waited for may have been out of date. */

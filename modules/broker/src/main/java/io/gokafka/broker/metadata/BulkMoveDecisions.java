@@ -122,8 +122,21 @@ final class BulkMoveDecisions {
         layout.chooseLeaders(isWhole);
         for (int p = 0; p < topic.partitionCount(); p++) {
             if (!layout.replicas(p).equals(topic.replicas(p))) {
+                checkFactorStays(topic, p, layout.replicas(p));
                 place(topic, p, layout.replicas(p));
             }
+        }
+    }
+
+    private static void checkFactorStays(Topic topic, int partition, List<BrokerId> replicas) {
+        Placement now = topic.placements().get(partition);
+        if (!now.isMoving() && replicas.size() < now.factor()) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REPLICATION_FACTOR,
+                    "the move would lower the replication factor of " + topic.name() + "-" + partition + " from "
+                            + now.factor() + " to " + replicas.size()
+                            + ": name or start more brokers, or first lower the factor by 'gokafka topics alter';"
+                            + " nothing was changed");
         }
     }
 

@@ -10,12 +10,14 @@ import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.LeaderChanged;
 import io.gokafka.broker.metadata.ClusterRecord.ProducerIdsTaken;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,13 @@ final class ClusterDecisions {
         ClusterImage image = state.view();
         ReplacementDecisions.refuseFenced(image, request);
         Optional<BrokerRegistered> present = image.broker(request.id());
+        Optional<String> fork = request.clusterId()
+                .filter(id -> present.isPresent()
+                        && ClusterGeneration.directoryInFork(id, present.get().directory())
+                                .equals(request.directory()));
+        if (fork.isPresent()) {
+            return fork(image, request, fork.get());
+        }
         if (present.isPresent() && !present.get().directory().equals(request.directory())) {
             throw new RequestException(
                     ErrorCode.BROKER_ID_TAKEN,
@@ -90,6 +99,22 @@ final class ClusterDecisions {
         changes.addFirst(
                 new BrokerRegistered(request.id(), number, request.directory(), request.endpoints(), draining));
         changes.addAll(0, LevelDecisions.ofNewCluster(state, request));
+        return decision(changes, true);
+    }
+
+    /** The first broker of a fork makes the metadata forget the original cluster's addresses and secret. */
+    private static Decision<Boolean> fork(ClusterImage image, JoinCluster first, String forkId) {
+        List<ClusterRecord> changes = new ArrayList<>();
+        for (BrokerRegistered member : image.brokers()) {
+            changes.add(new BrokerRegistered(
+                    member.id(),
+                    member.number(),
+                    ClusterGeneration.directoryInFork(forkId, member.directory()),
+                    member.id().equals(first.id()) ? first.endpoints() : Map.of(),
+                    member.draining()));
+        }
+        image.secret()
+                .ifPresent(_ -> changes.add(new ClusterRecord.SecretSet(ClusterSecret.random(new SecureRandom()))));
         return decision(changes, true);
     }
 

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -28,6 +29,7 @@ import java.util.UUID;
  * @param racks of the brokers that have one
  * @param throttles the rates that are set for copies to new replicas
  * @param links the links to other clusters, and their topics
+ * @param deletedTopics the topics that were deleted last. A topic that is merely missing may have been lost with the metadata
  */
 public record ClusterImage(
         List<ClusterRecord.BrokerRegistered> brokers,
@@ -43,7 +45,8 @@ public record ClusterImage(
         SecurityImage security,
         Map<BrokerId, String> racks,
         List<DescribeThrottles.Throttle> throttles,
-        LinksImage links) {
+        LinksImage links,
+        Set<UUID> deletedTopics) {
 
     /** Before anything is known. */
     public static final ClusterImage EMPTY = new ClusterImage(List.of(), Map.of(), Map.of(), Map.of(), 0);
@@ -69,7 +72,8 @@ public record ClusterImage(
                 SecurityImage.EMPTY,
                 Map.of(),
                 List.of(),
-                LinksImage.EMPTY);
+                LinksImage.EMPTY,
+                Set.of());
     }
 
     /**
@@ -227,6 +231,14 @@ public record ClusterImage(
     public Optional<Topic> topic(UUID id) {
         String name = topicNames.get(id);
         return name == null ? Optional.empty() : topic(name);
+    }
+
+    /** Whether the metadata has recorded the deletion of the topic in a {@link #logId}. */
+    public boolean isOfDeletedTopic(LogId log) {
+        String id = log.value().substring(log.value().lastIndexOf('.') + 1);
+        return id.matches("[0-9a-f]{32}")
+                && deletedTopics.contains(
+                        new UUID(HexFormat.fromHexDigitsToLong(id, 0, 16), HexFormat.fromHexDigitsToLong(id, 16, 32)));
     }
 
     /** The name of a partition's log: readable, and never that of another topic of the same name. */

@@ -60,6 +60,7 @@ public final class ClusterState implements ReplicatedState {
     private final GroupConfigs groupConfigs = new GroupConfigs();
     private final BalanceState balance = new BalanceState();
     private final LinksState links = new LinksState();
+    private final DeletedTopics deleted = new DeletedTopics();
     private final SecurityState security = new SecurityState();
     private final Map<BrokerId, String> racks = new HashMap<>();
     private List<UUID> fenced = List.of();
@@ -107,7 +108,8 @@ public final class ClusterState implements ReplicatedState {
                     security.view(),
                     Map.copyOf(racks),
                     throttles,
-                    links.view());
+                    links.view(),
+                    deleted.view());
             published = image;
         }
         return image;
@@ -163,6 +165,7 @@ public final class ClusterState implements ReplicatedState {
     }
 
     private void deleteTopic(UUID id) {
+        deleted.add(id);
         String name = names.remove(id);
         if (name != null) {
             topics.remove(name);
@@ -208,6 +211,7 @@ public final class ClusterState implements ReplicatedState {
         throttles.forEach(throttle -> records.add(new ClusterRecord.ThrottleSet(throttle)));
         records.addAll(balance.records());
         records.addAll(links.records());
+        records.addAll(deleted.records());
         records.addAll(security.records());
         racks.forEach((broker, rack) -> records.add(new ClusterRecord.RackSet(broker, Optional.of(rack))));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -234,6 +238,7 @@ public final class ClusterState implements ReplicatedState {
         throttles = List.of();
         balance.clear();
         links.clear();
+        deleted.clear();
         security.clear();
         racks.clear();
         level = FeatureLevel.BASE;

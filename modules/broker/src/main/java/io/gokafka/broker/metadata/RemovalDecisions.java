@@ -1,6 +1,7 @@
 package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage.Placement;
@@ -17,7 +18,7 @@ final class RemovalDecisions {
     private RemovalDecisions() {}
 
     /** Marks the broker and places its replicas on others. */
-    static List<ClusterRecord> drain(ClusterImage image, BrokerId id, Set<BrokerId> reachable) {
+    static List<ClusterRecord> drain(ClusterImage image, BrokerId id, Set<BrokerId> reachable, DiskRoom room) {
         BrokerRegistered broker = known(image, id);
         if (image.brokers().size() == 1) {
             throw new RequestException(
@@ -33,7 +34,7 @@ final class RemovalDecisions {
             for (int p = 0; p < topic.partitionCount(); p++) {
                 List<BrokerId> present = topic.replicas(p);
                 if (present.contains(id)) {
-                    changes.add(replace(topic, p, present, id, placement.of(topic), reachable));
+                    changes.add(replace(topic, p, present, id, placement.of(topic), reachable, room));
                 }
             }
         }
@@ -46,9 +47,13 @@ final class RemovalDecisions {
             List<BrokerId> present,
             BrokerId leaving,
             ReplicaPlacement placement,
-            Set<BrokerId> reachable) {
+            Set<BrokerId> reachable,
+            DiskRoom room) {
         boolean onlyThere = present.size() == 1;
-        List<BrokerId> replicas = placement.without(present, leaving, present.size());
+        TopicPartition name = new TopicPartition(topic.name(), partition);
+        List<BrokerId> replicas =
+                placement.preferring(broker -> room.fits(name, broker)).without(present, leaving, present.size());
+        replicas.stream().filter(broker -> !present.contains(broker)).forEach(broker -> takeRoom(room, name, broker));
         if (replicas.isEmpty() || (onlyThere && !reachable.contains(leaving))) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST,
@@ -65,6 +70,17 @@ final class RemovalDecisions {
                         .toList()
                 : present;
         return new ReplicasMoved(topic.id(), partition, replicas, now.factor(), from);
+    }
+
+    private static void takeRoom(DiskRoom room, TopicPartition partition, BrokerId broker) {
+        if (!room.fits(partition, broker)) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    "no broker has room for " + partition + " (" + room.sizeOf(partition) + " bytes): the disk of '"
+                            + broker
+                            + "' would be more than 90% full. Add a broker or space, or shorten retention; nothing was changed");
+        }
+        room.take(partition, broker);
     }
 
     /**

@@ -73,7 +73,7 @@ public final class ReplacementDecisions {
     }
 
     /** The old disk may only be unmounted, and it could not return once it is fenced. */
-    private static void refuseLossOfOnlyReplicas(ClusterImage image, BrokerId broker) {
+    public static void refuseLossOfOnlyReplicas(ClusterImage image, BrokerId broker) {
         List<BrokerId> alone = List.of(broker);
         String only = names(
                 image,

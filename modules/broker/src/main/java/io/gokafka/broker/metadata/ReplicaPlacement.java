@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,13 +25,20 @@ final class ReplicaPlacement {
     private final Map<BrokerId, Integer> preferred = new HashMap<>();
     private final Map<BrokerId, Integer> topicReplicas = new HashMap<>();
     private final Map<BrokerId, Integer> topicPreferred = new HashMap<>();
+    private final Map<BrokerId, Map<BrokerId, Integer>> shared = new HashMap<>();
+    private Predicate<BrokerId> hasRoom = _ -> true;
     private @Nullable UUID topic;
 
     /** A placement onto some brokers, in the order of their numbers, as the image has it now. */
     ReplicaPlacement(ClusterImage image, List<BrokerId> candidates) {
         this.candidates = List.copyOf(candidates);
         this.racks = image.racks();
-        image.topics().values().forEach(t -> t.placements().forEach(p -> count(p.replicas(), 1, replicas, preferred)));
+        image.topics()
+                .values()
+                .forEach(t -> t.placements().forEach(p -> {
+                    count(p.replicas(), 1, replicas, preferred);
+                    countPairs(p.replicas(), 1);
+                }));
     }
 
     /** Says that the next partitions belong to an existing topic. Without this call, they belong to a new topic. */
@@ -41,6 +49,12 @@ final class ReplicaPlacement {
             topicPreferred.clear();
             existing.placements().forEach(p -> count(p.replicas(), 1, topicReplicas, topicPreferred));
         }
+        return this;
+    }
+
+    /** Says which brokers have room for the next partitions. Those come first. */
+    ReplicaPlacement preferring(Predicate<BrokerId> withRoom) {
+        hasRoom = withRoom;
         return this;
     }
 
@@ -59,9 +73,11 @@ final class ReplicaPlacement {
         for (int missing = replicationFactor - present.size(); missing > 0; missing--) {
             candidates.stream()
                     .filter(b -> !chosen.contains(b))
-                    .min(Comparator.<BrokerId>comparingLong(b -> inSameRack(b, chosen))
+                    .min(Comparator.<BrokerId, Boolean>comparing(b -> !hasRoom.test(b))
+                            .thenComparingLong(b -> inSameRack(b, chosen))
                             .thenComparingInt(b -> topicReplicas.getOrDefault(b, 0))
-                            .thenComparingInt(this::replicasOf))
+                            .thenComparingInt(this::replicasOf)
+                            .thenComparingInt(b -> sharedWith(b, chosen)))
                     .ifPresent(chosen::add);
         }
         uncount(present);
@@ -84,11 +100,13 @@ final class ReplicaPlacement {
 
     private void count(List<BrokerId> placed) {
         count(placed, 1, replicas, preferred);
+        countPairs(placed, 1);
         count(placed, 1, topicReplicas, topicPreferred);
     }
 
     private void uncount(List<BrokerId> placed) {
         count(placed, -1, replicas, preferred);
+        countPairs(placed, -1);
         count(placed, -1, topicReplicas, topicPreferred);
     }
 
@@ -98,6 +116,21 @@ final class ReplicaPlacement {
         if (!placed.isEmpty()) {
             first.merge(placed.getFirst(), change, Integer::sum);
         }
+    }
+
+    private void countPairs(List<BrokerId> placed, int change) {
+        for (BrokerId broker : placed) {
+            Map<BrokerId, Integer> partners = shared.computeIfAbsent(broker, _ -> new HashMap<>());
+            placed.forEach(partner -> partners.merge(partner, change, Integer::sum));
+        }
+    }
+
+    /** A broker should have many partners, so that many brokers share the work after its death. */
+    private int sharedWith(BrokerId broker, Set<BrokerId> others) {
+        Map<BrokerId, Integer> partners = shared.getOrDefault(broker, Map.of());
+        return others.stream()
+                .mapToInt(other -> partners.getOrDefault(other, 0))
+                .sum();
     }
 
     /** Racks count before load. A broker without a rack is taken to stand alone. */

@@ -52,6 +52,11 @@ public final class StoppedBroker implements AutoCloseable {
         directory.store(identity);
     }
 
+    /** See {@link DataDirectory#forgetId}. */
+    void forgetId() {
+        directory.forgetId();
+    }
+
     /** The broker's name. */
     public BrokerId id() {
         return identity().broker();

@@ -14,17 +14,23 @@ import io.gokafka.api.storage.Snapshot;
 final class LogTrim {
     private final Replica replica;
     private final StateTracker tracker;
+    private volatile long allowedByLeader;
 
     LogTrim(Replica replica, StateTracker tracker) {
         this.replica = replica;
         this.tracker = tracker;
     }
 
+    /** Also trims the committed records below an offset whose deletion has not reached this replica. */
+    void allow(long offset) {
+        allowedByLeader = Math.min(offset, replica.highWatermark().offset());
+    }
+
     /** Trims as far as the snapshot allows, and sees that it allows all some time. */
     void run() {
         PartitionLog log = replica.log();
         LogBounds bounds = log.bounds();
-        long start = tracker.logStart();
+        long start = Math.max(tracker.logStart(), allowedByLeader);
         if (start <= bounds.startOffset()) {
             return;
         }

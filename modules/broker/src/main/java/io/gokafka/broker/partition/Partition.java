@@ -192,6 +192,20 @@ public final class Partition implements HostedPartition {
         trim.run();
     }
 
+    /** On the leader: retention or a client has asked to delete the records below this offset, whether that is committed or not. */
+    public long deletableBelow() {
+        return deletion.deletableBelow();
+    }
+
+    /**
+     * Frees the committed records below the leader's {@link #deletableBelow}. The deletion stands at the log's end, behind records for which a full
+     * follower has no room. May block.
+     */
+    public void freeBelow(long offset) {
+        trim.allow(offset);
+        trim.run();
+    }
+
     /** The offset up to which records are committed, and are not held back by the topic's delay. */
     private long dueOffset() {
         return reader.end(Isolation.READ_UNCOMMITTED);

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Deletes a partition's oldest records, on its leader: proposes where the log starts from now on. Every replica follows when that is
@@ -31,6 +32,7 @@ final class RecordDeletion {
     private final StateTracker tracker;
     private final InstantSource clock;
     private final Background background;
+    private final AtomicLong deletableBelow = new AtomicLong();
     private volatile CompletableFuture<Long> underway = CompletableFuture.completedFuture(0L);
 
     RecordDeletion(Replica replica, StateTracker tracker, PartitionServices services) {
@@ -70,9 +72,15 @@ final class RecordDeletion {
         if (newStart <= tracker.logStart()) {
             return CompletableFuture.completedFuture(tracker.logStart());
         }
+        deletableBelow.accumulateAndGet(newStart, Math::max);
         return replica.propose(new LogStart(newStart).toBatch(clock.millis()), term)
                 .committed()
                 .thenApply(entry -> Math.max(newStart, tracker.logStart()));
+    }
+
+    /** See {@link Partition#deletableBelow}. */
+    long deletableBelow() {
+        return Math.max(deletableBelow.get(), tracker.logStart());
     }
 
     /** Looks at the entries up to the first that has records: there are few others in a segment, for neighbours become one. */
@@ -93,13 +101,14 @@ final class RecordDeletion {
      * @param limit no record from this offset on is deleted; at most the high watermark
      */
     void enforce(TopicConfig.Retention retention, long limit) {
-        if (!replica.isLeaderReady() || !underway.isDone()) {
+        if (!replica.isLeader()) {
             return;
         }
         long start = tracker.logStart();
         long newStart =
                 RetentionRules.start(replica.log().segments(), limit, retention, this::hasRecords, clock.millis());
-        if (newStart > start) {
+        deletableBelow.accumulateAndGet(newStart, Math::max);
+        if (newStart > start && replica.isLeaderReady() && underway.isDone()) {
             LOG.log(
                     Level.INFO,
                     "{0}: retention deletes the records from offset {1} to {2}",

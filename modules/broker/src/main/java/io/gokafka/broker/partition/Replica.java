@@ -19,6 +19,7 @@ import java.lang.System.Logger.Level;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,6 +47,8 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     private final List<Consumer<Throwable>> faultListeners = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
     private final HighWatermark highWatermark = new HighWatermark();
+    private final List<List<BrokerId>> wantedVoters = new CopyOnWriteArrayList<>();
+    private volatile Set<BrokerId> unfitLeaders = Set.of();
     private volatile boolean begun;
     private volatile boolean isClosed;
     private final ProducerWaits waits = new ProducerWaits();
@@ -283,7 +286,27 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     /** Changes the group's voters; see {@link ReplicaGroup#changeVoters}. */
     public CompletableFuture<Void> changeVoters(List<BrokerId> voters) {
         ReplicaGroup open = group;
-        return open == null ? notOpen() : open.changeVoters(voters);
+        if (open == null) {
+            return notOpen();
+        }
+        wantedVoters.add(voters);
+        return open.changeVoters(voters).whenComplete((_, _) -> wantedVoters.remove(voters));
+    }
+
+    /** Whether a broker votes by this replica's log, or a change that is under way may make the broker a voter. True in doubt. */
+    public boolean mayVote(BrokerId broker) {
+        return wantedVoters.stream().anyMatch(wanted -> wanted.contains(broker))
+                || status().map(now -> now.voters().contains(broker)).orElse(true);
+    }
+
+    /** Sets the brokers to which leadership does not return by itself. */
+    public void avoidLeaders(Set<BrokerId> brokers) {
+        unfitLeaders = brokers;
+    }
+
+    @Override
+    public boolean isFitToLead(BrokerId voter) {
+        return !unfitLeaders.contains(voter);
     }
 
     /** Hands leadership over; see {@link ReplicaGroup#transferLeadership}. */
@@ -296,6 +319,12 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     public CompletableFuture<BrokerId> leadAlone(Collection<BrokerId> replicas) {
         ReplicaGroup open = group;
         return open == null ? notOpen() : open.leadAlone(replicas);
+    }
+
+    /** See {@link ReplicaGroup#leadAloneWithoutLoss}. */
+    public CompletableFuture<BrokerId> leadAloneWithoutLoss(Collection<BrokerId> replicas) {
+        ReplicaGroup open = group;
+        return open == null ? notOpen() : open.leadAloneWithoutLoss(replicas);
     }
 
     /** Stops the replica because of a defect or a fault found outside consensus: it must not go on showing wrong data. */
@@ -345,7 +374,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
 
     @Override
     public boolean hasRoomFor(int bytes) {
-        return room.follows(bytes);
+        return role instanceof Role.Learner ? room.copies(bytes) : room.follows(bytes);
     }
 
     @Override

@@ -42,6 +42,11 @@ public interface Room {
      */
     boolean follows(int bytes);
 
+    /** Whether the new replica of a move may append so many bytes. A move must leave room for the partitions that are here already. */
+    default boolean copies(int bytes) {
+        return follows(bytes);
+    }
+
     /** Whether the whole reserve is left when so many bytes are written that could wait, as those of a compaction; looks at the disk. */
     boolean leavesReserve(long bytes);
 }

@@ -4,6 +4,8 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.BrokerProof;
+import io.gokafka.api.request.DescribeLeaders;
+import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
@@ -14,10 +16,15 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.metadata.ClusterImage;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,6 +41,7 @@ public final class Peers {
     public static final String CLIENT_ID = "__broker";
 
     private static final Duration ONE_TRY = Duration.ofSeconds(5);
+    private static final Duration LEADERS_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LEADER_CHECK = Duration.ofMillis(50);
 
     private final String transport;
@@ -100,6 +108,53 @@ public final class Peers {
                 image.get().secret().map(secret -> secret.proofFor(broker)).orElse(BrokerProof.NONE);
         RequestContext context = new RequestContext(CLIENT_ID, "broker", proof);
         return new Sent<>(address.get(), connections.broker(address.get()).submit(request, context));
+    }
+
+    /** See {@link PartitionLeaders#ask}. */
+    public PartitionLeaders.Answers askLeaders(
+            Collection<ClusterImage.PartitionKey> partitions, BrokerId replica, boolean confirmed)
+            throws InterruptedException {
+        PartitionLeaders.Answers answers =
+                new PartitionLeaders.Answers(new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet());
+        Map<ClusterImage.PartitionKey, ClusterImage.Leader> leaders =
+                image.get().leaders();
+        Map<BrokerId, List<DescribeLeaders.Partition>> byLeader = new TreeMap<>();
+        for (ClusterImage.PartitionKey key : partitions) {
+            Optional.ofNullable(leaders.get(key))
+                    .ifPresent(leader -> byLeader.computeIfAbsent(leader.broker(), _ -> new ArrayList<>())
+                            .add(new DescribeLeaders.Partition(key.topic(), key.partition())));
+        }
+        List<Thread> asking = new ArrayList<>();
+        byLeader.forEach((leader, led) -> asking.add(Thread.startVirtualThread(
+                () -> askLeader(leader, new DescribeLeaders(led, replica, confirmed), answers))));
+        for (Thread thread : asking) {
+            thread.join();
+        }
+        return answers;
+    }
+
+    private void askLeader(BrokerId leader, DescribeLeaders question, PartitionLeaders.Answers answers) {
+        try {
+            ask(leader, question, LEADERS_TIMEOUT)
+                    .leaders()
+                    .forEach(answer -> answers.leaders().put(key(answer.partition()), answer));
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.UNSUPPORTED) {
+                question.partitions()
+                        .forEach(partition -> answers.ofEarlierVersions().add(key(partition)));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static ClusterImage.PartitionKey key(DescribeLeaders.Partition partition) {
+        return new ClusterImage.PartitionKey(partition.topicId(), partition.partition());
+    }
+
+    /** A member's disk, and the sizes of its logs. */
+    public DescribeLogs.Result logsOf(BrokerId broker) throws InterruptedException {
+        return ask(broker, new DescribeLogs(Optional.empty()), ONE_TRY);
     }
 
     /** A member's view of all topics. */

@@ -1,34 +1,34 @@
 package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.HostPort;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.identity.AdmissionRules;
+import io.gokafka.broker.identity.Applicant;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ReplacementDecisions;
 import io.gokafka.broker.peer.Peers;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lets a broker with an empty disk take the place of the member with its name, once that member's process has stopped.
+ * Lets a broker with an empty disk or a new address take the place of the member with its name, once that member's process has stopped.
  *
  * <p>Threading: safe for use by several threads; blocks while it asks the member's address. For the metadata's leader.
  */
 final class BrokerReplacement {
     private static final System.Logger LOG = System.getLogger(BrokerReplacement.class.getName());
     private static final Duration ONE_TRY = Duration.ofSeconds(1);
-
-    /** A member at another address may only be restarting. It keeps its name for this long. */
-    private static final Duration ABSENCE = Duration.ofSeconds(10);
 
     /** Between two requests that are further apart, the member may have run. */
     private static final Duration LONGEST_GAP = Duration.ofSeconds(8);
@@ -39,22 +39,43 @@ final class BrokerReplacement {
     private final ClusterMetadata metadata;
     private final ClusterDirectory directory;
     private final Peers peers;
+    private final Majorities majorities;
     private final Map<BrokerId, Absence> absences = new ConcurrentHashMap<>();
 
     BrokerReplacement(KernelServices kernel) {
         this.metadata = kernel.metadata();
         this.directory = kernel.directory();
         this.peers = kernel.peers();
+        this.majorities = new Majorities(metadata, peers);
     }
 
-    /** As {@link ClusterMetadata#join}. Throws {@link RequestException} while a member with the same name may still run. */
+    /** As {@link ClusterMetadata#join}. Throws {@link RequestException} while {@link AdmissionRules} object. */
     CompletableFuture<Long> join(JoinCluster request) {
-        BrokerRegistered member =
-                ReplacementDecisions.replaced(metadata.image(), request).orElse(null);
-        if (member == null) {
+        try {
+            ClusterImage image = metadata.image();
+            Optional<BrokerRegistered> replaced = ReplacementDecisions.replaced(image, request);
+            if (replaced.isPresent()) {
+                return replace(replaced.get(), request);
+            }
+            BrokerRegistered member = image.broker(request.id()).orElse(null);
+            if (member != null
+                    && member.directory().equals(request.directory())
+                    && !member.endpoints().equals(request.endpoints())) {
+                Optional<DescribeFounding.Founder> other =
+                        processAt(member).filter(found -> !found.endpoints().equals(request.endpoints()));
+                check(new Applicant.Successor(member.id(), runsAt(member, other), false, false, List.of()));
+            }
             return metadata.join(request);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is shutting down; ask another one");
         }
+    }
+
+    private CompletableFuture<Long> replace(BrokerRegistered member, JoinCluster request) throws InterruptedException {
         checkStopped(member, request);
+        ReplacementDecisions.refuseLossOfOnlyReplicas(metadata.image(), member.id());
+        check(new Applicant.Successor(member.id(), Optional.empty(), false, false, majorities.needing(member.id())));
         return metadata.replace(request, member.directory()).thenApply(index -> {
             absences.remove(member.id());
             LOG.log(
@@ -66,28 +87,31 @@ final class BrokerReplacement {
         });
     }
 
-    private void checkStopped(BrokerRegistered member, JoinCluster request) {
-        BrokerId id = member.id();
-        Optional<UUID> atAddress = directoryAtAddressOf(id);
-        if (atAddress.equals(Optional.of(member.directory()))) {
-            absences.remove(id);
-            throw new RequestException(
-                    ErrorCode.BROKER_ID_TAKEN,
-                    "broker id '" + id + "' belongs to the cluster already, and that broker runs at "
-                            + member.endpoints().get(peers.transport()) + ". Use another id, or stop that broker");
+    private void checkStopped(BrokerRegistered member, JoinCluster request) throws InterruptedException {
+        Optional<DescribeFounding.Founder> atAddress = processAt(member);
+        Optional<HostPort> runsAt = runsAt(member, atAddress);
+        boolean isConnected = directory.isReachable(member.id());
+        if (runsAt.isPresent() || isConnected) {
+            absences.remove(member.id());
         }
-        if (directory.broker(id).filter(BrokerInfo::alive).isPresent()) {
-            absences.remove(id);
+        boolean hasTakenItsAddress = atAddress
+                .filter(found -> found.directory().equals(request.directory()))
+                .isPresent();
+        check(new Applicant.Successor(
+                member.id(), runsAt, isConnected, !hasTakenItsAddress && !isAbsentLongEnough(member.id()), List.of()));
+    }
+
+    private static void check(Applicant.Successor successor) {
+        AdmissionRules.decide(successor).ifPresent(objection -> {
             throw new RequestException(
-                    ErrorCode.UNAVAILABLE, "another process is still connected to the cluster as broker '" + id + "'");
-        }
-        boolean hasTakenItsAddress = atAddress.equals(Optional.of(request.directory()));
-        if (!hasTakenItsAddress && !isAbsentLongEnough(id)) {
-            throw new RequestException(
-                    ErrorCode.UNAVAILABLE,
-                    "broker '" + id + "' had another address, and is replaced when it has been absent for "
-                            + ABSENCE.toSeconds() + " s");
-        }
+                    objection.isFinal() ? ErrorCode.BROKER_ID_TAKEN : ErrorCode.UNAVAILABLE, objection.message());
+        });
+    }
+
+    private Optional<HostPort> runsAt(BrokerRegistered member, Optional<DescribeFounding.Founder> atAddress) {
+        return atAddress
+                .filter(found -> found.directory().equals(member.directory()))
+                .map(_ -> member.endpoints().get(peers.transport()));
     }
 
     private boolean isAbsentLongEnough(BrokerId id) {
@@ -96,19 +120,16 @@ final class BrokerReplacement {
                 id,
                 new Absence(now, now),
                 (old, fresh) -> now - old.last() > LONGEST_GAP.toNanos() ? fresh : new Absence(old.since(), now));
-        return now - absence.since() >= ABSENCE.toNanos();
+        return now - absence.since() >= AdmissionRules.ABSENCE.toNanos();
     }
 
-    /** The data directory of the process that answers at a member's address. */
-    private Optional<UUID> directoryAtAddressOf(BrokerId member) {
+    /** The process that answers at a member's address. */
+    private Optional<DescribeFounding.Founder> processAt(BrokerRegistered member) throws InterruptedException {
         try {
             return Optional.of(
-                    peers.ask(member, new DescribeFounding(), ONE_TRY).broker().directory());
+                    peers.ask(member.id(), new DescribeFounding(), ONE_TRY).broker());
         } catch (RequestException e) {
             return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is shutting down; ask another one");
         }
     }
 }

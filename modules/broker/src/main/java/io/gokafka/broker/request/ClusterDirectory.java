@@ -5,12 +5,14 @@ import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.consensus.Role;
+import io.gokafka.api.request.BrokerReport;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.transport.ReadAdvice;
 import io.gokafka.broker.datadir.ClusterGeneration;
+import io.gokafka.broker.disk.DiskStates;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.ReplicaReport;
 import io.gokafka.broker.hosting.ReplicaReports;
@@ -46,6 +48,7 @@ public final class ClusterDirectory {
     private final HostedPartitions hosted;
     private final Consensus consensus;
     private final OtherClusters otherClusters = new OtherClusters();
+    private final DiskStates disks = new DiskStates();
 
     /** Makes one. */
     public ClusterDirectory(
@@ -55,6 +58,11 @@ public final class ClusterDirectory {
         this.metadata = metadata;
         this.hosted = hosted;
         this.consensus = consensus;
+    }
+
+    /** The health of the members' disks. */
+    public DiskStates disks() {
+        return disks;
     }
 
     BrokerId self() {
@@ -118,7 +126,7 @@ public final class ClusterDirectory {
     }
 
     /** Whether a broker can be reached from here. */
-    boolean isReachable(BrokerId broker) {
+    public boolean isReachable(BrokerId broker) {
         return consensus.reachable().contains(broker);
     }
 
@@ -272,7 +280,10 @@ public final class ClusterDirectory {
         for (BrokerId replica : partition.replicas()) {
             if (!partition.available().contains(replica)) {
                 PartitionKey key = new PartitionKey(topic, partition.partition());
-                String otherwise = isReachable(replica) ? ReplicaReports.BEHIND : "it cannot be reached";
+                String away = disks.of(replica) == BrokerReport.DiskState.STALLED
+                        ? "its disk is stalled"
+                        : "it cannot be reached";
+                String otherwise = isReachable(replica) ? ReplicaReports.BEHIND : away;
                 missing.put(replica, reason(key, replica, partition.leader()).orElse(otherwise));
             }
         }

@@ -46,7 +46,7 @@ final class ElectLeaderHandler implements BlockingHandler<ElectLeader, ElectLead
         String topic = request.topic();
         ClusterImage.Topic known = lookup.topicOf(topic, request.partition());
         if (request.unclean()) {
-            return unclean.hold(known, request, context);
+            return unclean.hold(known, new UncleanElection.Wish(request.partition(), true), request.needed(), context);
         }
         BrokerId preferred = directory
                 .metadata()

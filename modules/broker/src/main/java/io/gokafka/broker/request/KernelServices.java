@@ -7,6 +7,7 @@ import io.gokafka.broker.hosting.InternalTopics;
 import io.gokafka.broker.hosting.LeaderReports;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
+import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.security.BrokerSecurity;
 
@@ -68,5 +69,10 @@ public record KernelServices(
                 new TopicCreation(metadata, leader, directory, internalTopics),
                 new ProducerIds(metadata, leader),
                 new Failures(directory));
+    }
+
+    /** Asks the leaders of partitions. */
+    public PartitionLeaders partitionLeaders() {
+        return peers::askLeaders;
     }
 }

@@ -3,6 +3,7 @@ package io.gokafka.broker.request;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.Fetch;
@@ -10,6 +11,7 @@ import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RaiseFeatureLevel;
+import io.gokafka.api.request.RecoverPartition;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.config.LimitKeys;
@@ -55,6 +57,7 @@ public final class RequestHandlers {
         router.addBlocking(
                 DescribeReplicas.class,
                 (request, _) -> kernel.directory().report(request).toAnswer());
+        router.addBlocking(DescribeLeaders.class, new DescribeLeadersHandler(kernel.metadata(), kernel.hosted()));
         router.add(DescribeConfig.class, new ConfigDescription(kernel.self(), kernel.metadata(), settings));
         router.add(InitProducer.class, kernel.producerIds());
         new ClusterHandlers(kernel, removal, consensus.name()).addTo(router);
@@ -98,5 +101,12 @@ public final class RequestHandlers {
         PartitionLeader partitions = new PartitionLeader(self, kernel.peers(), directory::leader);
         UncleanElection unclean = new UncleanElection(self, metadata, leader, hosted, directory, partitions, consensus);
         router.add(ElectLeader.class, new ElectLeaderHandler(self, lookup, hosted, directory, partitions, unclean));
+        router.addBlocking(
+                RecoverPartition.class,
+                (request, context) -> unclean.hold(
+                        lookup.topicOf(request.topic(), request.partition()),
+                        new UncleanElection.Wish(request.partition(), false),
+                        request.needed(),
+                        context));
     }
 }

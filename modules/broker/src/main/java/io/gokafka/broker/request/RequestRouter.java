@@ -34,6 +34,7 @@ public final class RequestRouter implements Requests {
     private volatile @Nullable Failures failures;
     private volatile Supplier<List<Feature>> features = List::of;
     private volatile BooleanSupplier waitsForMajority = () -> false;
+    private volatile @Nullable String suspension;
     private boolean closed;
     private volatile String refusal = "the broker is starting up; try again in a moment";
 
@@ -106,6 +107,16 @@ public final class RequestRouter implements Requests {
         }
     }
 
+    /** Refuses requests for a reason, until {@link #resume}. */
+    public void suspend(String why) {
+        suspension = why;
+    }
+
+    /** Ends a {@link #suspend}. */
+    public void resume() {
+        suspension = null;
+    }
+
     /** Refuses requests from now on. */
     public synchronized void close() {
         closed = true;
@@ -116,7 +127,7 @@ public final class RequestRouter implements Requests {
 
     @Override
     public boolean isOpen() {
-        return failures != null;
+        return failures != null && suspension == null;
     }
 
     @Override
@@ -127,8 +138,9 @@ public final class RequestRouter implements Requests {
     @Override
     public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
         Failures mapping = failures;
-        if (mapping == null) {
-            return whileClosed(request, context);
+        String suspended = suspension;
+        if (mapping == null || suspended != null) {
+            return whileClosed(request, context, suspended == null ? refusal() : suspended);
         }
         CompletableFuture<R> answer;
         try {
@@ -161,7 +173,8 @@ public final class RequestRouter implements Requests {
     }
 
     @SuppressWarnings("unchecked") // addEarly() pairs each kind with a handler of its type
-    private <R extends Response> CompletableFuture<R> whileClosed(Request<R> request, RequestContext context) {
+    private <R extends Response> CompletableFuture<R> whileClosed(
+            Request<R> request, RequestContext context, String why) {
         Handler<Request<R>, R> handler = (Handler<Request<R>, R>) early.get(request.getClass());
         try {
             if (handler != null) {
@@ -172,9 +185,11 @@ public final class RequestRouter implements Requests {
         } catch (RequestException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return CompletableFuture.failedFuture(new RequestException(
-                ErrorCode.UNAVAILABLE,
-                waitsForMajority.getAsBoolean() ? "the broker is starting up: " + RecoveryAdvice.NO_LEADER : refusal));
+        return CompletableFuture.failedFuture(new RequestException(ErrorCode.UNAVAILABLE, why));
+    }
+
+    private String refusal() {
+        return waitsForMajority.getAsBoolean() ? "the broker is starting up: " + RecoveryAdvice.NO_LEADER : refusal;
     }
 
     @SuppressWarnings("unchecked") // add() pairs each kind with a handler of its type

@@ -4,6 +4,8 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RecoverPartition;
+import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.Shortage;
@@ -37,6 +39,15 @@ import java.util.stream.Stream;
 final class UncleanElection {
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
 
+    /** What an operator has asked for. */
+    record Wish(int partition, boolean acceptsLoss) {
+        Request<ElectLeader.Result> toRequest(String topic, Optional<List<BrokerId>> needed) {
+            return acceptsLoss
+                    ? new ElectLeader(topic, partition, true, needed)
+                    : new RecoverPartition(topic, partition, needed);
+        }
+    }
+
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
@@ -62,13 +73,14 @@ final class UncleanElection {
         this.consensus = consensus;
     }
 
-    ElectLeader.Result hold(ClusterImage.Topic topic, ElectLeader request, RequestContext context)
+    ElectLeader.Result hold(
+            ClusterImage.Topic topic, Wish request, Optional<List<BrokerId>> chosen, RequestContext context)
             throws InterruptedException {
         consensus.checkLeadsAlone();
-        if (request.needed().isEmpty()) {
-            return leader.apply(request, () -> askInTurn(topic, request.partition()), context);
+        if (chosen.isEmpty()) {
+            return leader.apply(request.toRequest(topic.name(), chosen), () -> askInTurn(topic, request), context);
         }
-        List<BrokerId> needed = request.needed().get();
+        List<BrokerId> needed = chosen.get();
         if (!leader.isBroker(context)) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "only the metadata's leader says whose answers are needed");
@@ -76,7 +88,7 @@ final class UncleanElection {
         if (!leader.isProven(context)) {
             checkUnproven(topic.replicas(request.partition()), needed);
         }
-        return leadHere(topic, request.partition(), needed);
+        return leadHere(topic, request, needed);
     }
 
     /**
@@ -96,11 +108,11 @@ final class UncleanElection {
         }
     }
 
-    private CompletableFuture<ElectLeader.Result> askInTurn(ClusterImage.Topic topic, int partition) {
+    private CompletableFuture<ElectLeader.Result> askInTurn(ClusterImage.Topic topic, Wish request) {
         CompletableFuture<ElectLeader.Result> elected = new CompletableFuture<>();
         Thread.ofVirtual().name("unclean-election").start(() -> {
             try {
-                elected.complete(firstToLead(topic, partition));
+                elected.complete(firstToLead(topic, request));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 elected.completeExceptionally(
@@ -113,13 +125,13 @@ final class UncleanElection {
     }
 
     /** Once all have been asked it is known whose replica is of no use: without these, one may lead that could not before. */
-    private ElectLeader.Result firstToLead(ClusterImage.Topic topic, int partition) throws InterruptedException {
-        List<BrokerId> members = members(topic, partition);
+    private ElectLeader.Result firstToLead(ClusterImage.Topic topic, Wish request) throws InterruptedException {
+        List<BrokerId> members = members(topic, request.partition());
         Map<BrokerId, String> refusals = new LinkedHashMap<>();
         Set<BrokerId> useless = new HashSet<>();
-        Optional<ElectLeader.Result> elected = ask(topic, partition, members, refusals, useless);
+        Optional<ElectLeader.Result> elected = ask(topic, request, members, refusals, useless);
         if (elected.isEmpty() && !useless.isEmpty() && useless.size() < members.size()) {
-            elected = ask(topic, partition, without(members, useless), refusals, useless);
+            elected = ask(topic, request, without(members, useless), refusals, useless);
         }
         return elected.orElseThrow(() -> notAvailable("no replica was made the leader: "
                 + refusals.entrySet().stream()
@@ -144,17 +156,18 @@ final class UncleanElection {
 
     private Optional<ElectLeader.Result> ask(
             ClusterImage.Topic topic,
-            int partition,
+            Wish request,
             List<BrokerId> members,
             Map<BrokerId, String> refusals,
             Set<BrokerId> useless)
             throws InterruptedException {
-        ElectLeader question = new ElectLeader(topic.name(), partition, true, Optional.of(members));
+        int partition = request.partition();
+        Request<ElectLeader.Result> question = request.toRequest(topic.name(), Optional.of(members));
         for (BrokerId broker : members) {
             confirm();
             try {
                 ElectLeader.Result elected =
-                        broker.equals(self) ? leadHere(topic, partition, members) : others.ask(broker, question);
+                        broker.equals(self) ? leadHere(topic, request, members) : others.ask(broker, question);
                 directory.awaitLeader(topic.name(), partition, broker, SEEN_WITHIN);
                 return Optional.of(elected);
             } catch (RequestException e) {
@@ -179,15 +192,16 @@ final class UncleanElection {
         }
     }
 
-    private ElectLeader.Result leadHere(ClusterImage.Topic topic, int partition, List<BrokerId> needed)
+    private ElectLeader.Result leadHere(ClusterImage.Topic topic, Wish request, List<BrokerId> needed)
             throws InterruptedException {
-        Replica replica = replica(new PartitionKey(topic.id(), partition));
+        Replica replica = replica(new PartitionKey(topic.id(), request.partition()));
         // The metadata may name a leader that has stepped down since: only replicas know.
         if (replica.role().leader().isPresent()) {
             throw new RequestException(ErrorCode.ELECTION_NOT_NEEDED, "the partition has a leader");
         }
         try {
-            BrokerId best = replica.leadAlone(needed).get();
+            BrokerId best =
+                    (request.acceptsLoss() ? replica.leadAlone(needed) : replica.leadAloneWithoutLoss(needed)).get();
             if (!best.equals(self)) {
                 throw notAvailable("broker '" + best + "' has the best log, and shall lead");
             }

@@ -9,6 +9,7 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.Produce;
@@ -51,6 +52,7 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.partition.Room;
 import io.gokafka.broker.partition.TransactionCheck;
+import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.request.ConsensusLimits;
@@ -94,6 +96,9 @@ public final class BrokerWorld implements AutoCloseable {
             "transactions-topic-partitions", "2"));
 
     /** What the broker's parts run on; a test may look into them. */
+    /** What the leaders of other brokers answer. At first they are of an earlier version. */
+    public volatile PartitionLeaders leaders = (keys, _, _) -> new PartitionLeaders.Answers(Map.of(), Set.copyOf(keys));
+
     public final FakeConsensus consensus = new FakeConsensus(SELF, true);
 
     /** What the broker keeps. */
@@ -173,7 +178,12 @@ public final class BrokerWorld implements AutoCloseable {
         RequestHandlers.add(
                 kernel,
                 topicIndex,
-                new BrokerRemoval(SELF, metadata, consensus, peers::topicsOf),
+                new BrokerRemoval(
+                        SELF,
+                        metadata,
+                        consensus,
+                        peers::topicsOf,
+                        _ -> new DescribeLogs.Result("", -1, -1, List.of())),
                 new BrokerSettings(SETTINGS, BrokerKeys.all()),
                 List.of(),
                 limits,
@@ -214,7 +224,16 @@ public final class BrokerWorld implements AutoCloseable {
 
     private PartitionHost newHost() {
         Repairs repairs = new Repairs(slices.storage(), InstantSource.system());
-        return new PartitionHost(SELF, metadata, consensus, slices.storage(), factory, running, repairs, room);
+        return new PartitionHost(
+                SELF,
+                metadata,
+                consensus,
+                slices.storage(),
+                factory,
+                running,
+                repairs,
+                room,
+                (keys, replica, confirmed) -> leaders.ask(keys, replica, confirmed));
     }
 
     /** Closes all partitions and begins anew with what is stored; what is open then is not in {@link #hosted}. */

@@ -9,6 +9,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.StorageException;
@@ -17,15 +18,18 @@ import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Which replicas a broker opens and deletes. */
@@ -80,15 +84,63 @@ final class PartitionHostTest extends HostFixture {
     }
 
     @Test
-    void aLogWithoutATopicIsDeletedAndNoOther() {
+    void onlyARecordedDeletionDeletesALog() {
         world.createTopic("orders", 1);
-        world.produce("orders", 0, plain("a"));
-        LogId orphan = new LogId("deleted-0");
-        world.slices.storage().open(orphan, LogConfig.DEFAULT).close();
-        world.host().deleteOrphans();
-        Set<LogId> left = world.slices.storage().list();
-        assertFalse(left.contains(orphan));
-        assertTrue(left.containsAll(Set.of(LogId.CLUSTER, replica("orders").id())));
+        UUID deleted = new UUID(1, 2);
+        Await.result(world.metadata.change(_ -> List.of(new ClusterRecord.TopicDeleted(deleted))));
+        Await.until(
+                "the deletion is known",
+                () -> world.metadata.image().deletedTopics().contains(deleted));
+        LogId unknown = new LogId("payments-0." + "a".repeat(32));
+        for (LogId log :
+                List.of(unknown, new LogId("deleted-0." + deleted.toString().replace("-", "")))) {
+            world.slices.storage().open(log, LogConfig.DEFAULT).close();
+        }
+        assertEquals(List.of(unknown), world.host().deleteOrphans());
+        assertEquals(
+                Set.of(LogId.CLUSTER, replica("orders").id(), unknown),
+                world.slices.storage().list());
+    }
+
+    /** On a full disk, the entry that lets the replica go never arrives. */
+    @Test
+    void leaderReleasesAReplicaThatIsStillAVoterByItsOwnLog() {
+        createReplicated("orders");
+        world.group("orders", 0).follow(Optional.of(OTHER));
+        LogId log = replica("orders").id();
+        world.leaders = (keys, _, _) -> answers(keys, false);
+        moveToOther("orders");
+        Await.until("it is deleted", () -> !uncheckedNames().contains(log.value()));
+    }
+
+    @Test
+    void replicaThatItsLeaderWantsBackOnceItIsClosedKeepsItsLog() {
+        createReplicated("orders");
+        world.produce("orders", 0, plain("kept"));
+        Replica first = replica("orders");
+        world.leaders = (keys, _, _) -> answers(keys, !first.takesPart());
+        moveToOther("orders");
+        Await.until("its stored log is opened again", () -> {
+            world.host().wake();
+            return world.hosted
+                    .find("orders", 0)
+                    .filter(now -> !now.replica().equals(first))
+                    .isPresent();
+        });
+        assertEquals(1, replica("orders").log().bounds().endOffset());
+    }
+
+    private static PartitionLeaders.Answers answers(Collection<PartitionKey> keys, boolean needsReplica) {
+        return new PartitionLeaders.Answers(
+                keys.stream()
+                        .collect(Collectors.toMap(
+                                key -> key,
+                                key -> new DescribeLeaders.Leader(
+                                        new DescribeLeaders.Partition(key.topic(), key.partition()),
+                                        needsReplica,
+                                        0,
+                                        List.of()))),
+                Set.of());
     }
 
     /** The new replicas may not have the log yet: with them alone the group would have no majority. */

@@ -9,6 +9,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.ListOffsets;
@@ -205,7 +206,13 @@ final class AssignmentTest {
         BrokerRemoval.View view = broker -> broker.equals(SELF)
                 ? Await.result(world.send(all))
                 : new Metadata.Result("cluster", List.of(), Optional.empty(), List.of(), List.of(), Map.of());
-        return new BrokerRemoval(SELF, world.metadata, world.consensus, view).remove(OTHER);
+        return new BrokerRemoval(
+                        SELF,
+                        world.metadata,
+                        world.consensus,
+                        view,
+                        _ -> new DescribeLogs.Result("", -1, -1, List.of()))
+                .remove(OTHER);
     }
 
     @Test

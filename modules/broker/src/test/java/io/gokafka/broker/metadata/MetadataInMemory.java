@@ -60,7 +60,7 @@ public final class MetadataInMemory {
 
     /** Removes a broker as {@code brokers remove} does, with moves that complete at once. */
     public void remove(BrokerId id, Set<BrokerId> reachable) {
-        append(RemovalDecisions.drain(image(), id, reachable));
+        append(RemovalDecisions.drain(image(), id, reachable, new DiskRoom(image(), Map.of())));
         completeMoves(reachable);
         append(RemovalDecisions.complete(image(), id));
     }

@@ -145,8 +145,9 @@ final class PlacementTest {
     }
 
     private static ErrorCode refusal(ClusterImage image, String leaving, Set<BrokerId> reachable) {
-        RequestException refused =
-                assertThrows(RequestException.class, () -> RemovalDecisions.drain(image, id(leaving), reachable));
+        RequestException refused = assertThrows(
+                RequestException.class,
+                () -> RemovalDecisions.drain(image, id(leaving), reachable, new DiskRoom(image, Map.of())));
         return refused.code();
     }
 
@@ -158,7 +159,7 @@ final class PlacementTest {
                 broker("c", 3),
                 topic("t", 1, 2, ids("a", "b"), ids("b", "c"), ids("a")));
         Set<BrokerId> reachable = Set.copyOf(ids("a", "b", "c"));
-        List<ClusterRecord> changes = RemovalDecisions.drain(image, id("a"), reachable);
+        List<ClusterRecord> changes = RemovalDecisions.drain(image, id("a"), reachable, new DiskRoom(image, Map.of()));
         assertEquals(draining("a", 1), changes.getFirst());
         assertEquals(3, changes.size(), "the partition without it stays as it is");
         changes.stream()
@@ -180,7 +181,8 @@ final class PlacementTest {
                 broker("c", 3),
                 topic("t", 1, 1, ids("a")),
                 new ReplicasMoved(uuid(1), 0, ids("b"), 1, ids("a")));
-        List<ClusterRecord> changes = RemovalDecisions.drain(image, id("b"), Set.copyOf(ids("a", "b", "c")));
+        List<ClusterRecord> changes =
+                RemovalDecisions.drain(image, id("b"), Set.copyOf(ids("a", "b", "c")), new DiskRoom(image, Map.of()));
         assertEquals(ids("a", "b"), ((ReplicasMoved) changes.get(1)).from());
     }
 

@@ -35,7 +35,7 @@ final class RemovalDecisionsTest {
     }
 
     private void drain(String leaving) {
-        apply(RemovalDecisions.drain(state.view(), id(leaving), ALL));
+        apply(RemovalDecisions.drain(state.view(), id(leaving), ALL, new DiskRoom(state.view(), Map.of())));
     }
 
     private void cancel(String staying) {

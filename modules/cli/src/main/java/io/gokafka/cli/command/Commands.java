@@ -90,6 +90,9 @@ public final class Commands {
             new CommandSpec("storage inspect", "DIR", "show what is in a stopped broker's data directory"),
             new CommandSpec("storage verify", "DIR", "read all of a stopped broker's data, and show what is damaged"),
             new CommandSpec("storage dump", "DIR", "show the batches of one log of a stopped broker"),
+            new CommandSpec("storage set-aside", "DIR", "list, read or delete the data that a broker has set aside"),
+            new CommandSpec("storage rejoin", "DIR", "set a stopped broker's data aside, to rejoin with an empty disk"),
+            new CommandSpec("storage fork", "DIR", "make copies of data directories a cluster of their own"),
             new CommandSpec("storage convert", "DIR", "convert a stopped broker's data to another storage plugin"),
             new CommandSpec(
                     "storage recover", "DIR", "last resort: make a cluster of the brokers that have their data"),
@@ -179,6 +182,9 @@ public final class Commands {
             case "storage inspect" -> new StorageInspectCommand();
             case "storage verify" -> new StorageVerifyCommand();
             case "storage dump" -> new StorageDumpCommand();
+            case "storage set-aside" -> new StorageSetAsideCommand();
+            case "storage rejoin" -> new StorageRejoinCommand();
+            case "storage fork" -> new StorageForkCommand();
             case "storage convert" -> new StorageConvertCommand();
             case "storage recover" -> new StorageRecoverCommand();
             case "plugins list" -> new PluginsListCommand();

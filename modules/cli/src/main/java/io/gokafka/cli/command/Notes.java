@@ -156,6 +156,28 @@ final class Notes {
                   gokafka storage dump ./data/node1 --log orders-0 --from-offset 1000 --max 10 --records
 
                 """;
+            case "storage set-aside" -> """
+                DIR is the folder that the broker's data-dir names. The broker may run. NAME.records has records that were cut
+                off a log; nearly always nobody had acknowledged them. NAME.orphan stands for a log whose topic the metadata
+                does not know. NAME.directory has the data from before a 'storage rejoin'.
+
+                  gokafka storage set-aside ./data/node1
+
+                """;
+            case "storage rejoin" -> """
+                For a data directory that is fenced, or that went back in time. Nothing is deleted, so the disk needs room for
+                a second copy. Run the command as the broker's user, for one broker at a time, while the other brokers work.
+
+                  gokafka storage rejoin ./data/node1
+
+                """;
+            case "storage fork" -> """
+                For a restore drill, or a test cluster with real data. DIR is a copy, and cannot return to the original cluster
+                afterwards. Run the same command on the copy of each broker, as the broker's user. Then start the copies.
+
+                  gokafka storage fork ./copy/node1 --raft-peers node1@test1:19092,node2@test2:19092,node3@test3:19092
+
+                """;
             case "storage recover" -> """
                 Only for a cluster in which a majority of the brokers has lost its data for good. Brokers that are down or cut
                 off come back by themselves, and lose nothing; this command would throw their newer records away.

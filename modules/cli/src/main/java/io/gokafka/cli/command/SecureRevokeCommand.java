@@ -49,9 +49,7 @@ final class SecureRevokeCommand implements Command {
                         + serials.stream().map(Revoker::text).collect(Collectors.joining(", ")) + " in " + list
                         + "; copy that file to each broker, beside its ca.pem. A broker takes it without a restart");
         user.ifPresent(revoker::checkNoneIsLeft);
-        if (serial != null) {
-            revoker.checkSurelyRevoked(serials.getFirst());
-        }
+
         return ExitCode.OK;
     }
 

@@ -8,6 +8,7 @@ import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** A cluster's status as one screen, and as JSON. */
 final class StatusViews {
@@ -41,12 +42,22 @@ final class StatusViews {
                         status.balance()
                                         .map(balance -> "Balance:    " + BalanceViews.summary(balance) + "\n")
                                         .orElse("")
-                                + LinkViews.statusLines(status.links()),
+                                + LinkViews.statusLines(status.links())
+                                + setAside(status.brokers()),
                         brokers(status.brokers()),
                         moves(status) + QueueViews.statusTable(status.queues()),
                         status.attention().isEmpty()
                                 ? "Nothing needs attention."
                                 : "Needs attention:\n- " + String.join("\n- ", status.attention()));
+    }
+
+    private static String setAside(List<DescribeStatus.Broker> brokers) {
+        String amounts = brokers.stream()
+                .filter(broker -> broker.disk().setAside() > 0)
+                .map(broker -> Amounts.bytes(broker.disk().setAside()) + " on "
+                        + broker.info().id())
+                .collect(Collectors.joining(", "));
+        return amounts.isEmpty() ? "" : "Set aside:  " + amounts + "; see 'gokafka storage set-aside DIR' there\n";
     }
 
     private static String brokers(List<DescribeStatus.Broker> brokers) {
@@ -119,6 +130,7 @@ final class StatusViews {
                     .field("logBytes", broker.bytes())
                     .field("diskBytes", broker.disk().total())
                     .field("diskFreeBytes", broker.disk().free())
+                    .field("setAsideBytes", broker.disk().setAside())
                     .endObject();
         }
         json.endArray().name("moves").array();

@@ -21,7 +21,7 @@ final class TopicsRecoverCommand implements Command {
     @Parameter(
             names = "--accept-loss",
             order = 1,
-            description = "Accept the loss of records that the best remaining replica lacks (required)")
+            description = "Accept the loss of records that the best remaining replica lacks")
     private boolean acceptLoss;
 
     @ParametersDelegate
@@ -41,12 +41,6 @@ final class TopicsRecoverCommand implements Command {
     @Override
     public ExitCode run(Invocation invocation) {
         String name = TopicOptions.name(invocation);
-        if (!acceptLoss) {
-            throw CliException.usage(
-                    "nothing was done: what was acknowledged may be lost, if only the lost replicas had it. "
-                            + "Brokers that are merely down are better started: partitions then get leaders by themselves. "
-                            + "If they are gone for good, write --accept-loss");
-        }
         try (GokafkaClient client = connection.connect(invocation)) {
             MajorityHint.of(client.brokers().cluster()).ifPresent(why -> {
                 throw new RequestException(ErrorCode.NO_LEADER, "nothing was done: " + why);
@@ -65,7 +59,13 @@ final class TopicsRecoverCommand implements Command {
                         .filter(broker -> !broker.alive())
                         .forEach(lost -> invocation.out().line(nextFor(lost.id())));
             }
-            return outcomes.stream().allMatch(o -> o.failure().isEmpty()) ? ExitCode.OK : ExitCode.FAILED;
+            boolean allGoOn = outcomes.stream().allMatch(o -> o.failure().isEmpty());
+            if (!allGoOn && !acceptLoss) {
+                throw CliException.usage("nothing was done where acknowledged records may be lost. "
+                        + "Brokers that are merely down are better started: partitions then get leaders by themselves. "
+                        + "If they are gone for good, write --accept-loss");
+            }
+            return allGoOn ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 
@@ -76,9 +76,11 @@ final class TopicsRecoverCommand implements Command {
     }
 
     /** Empty when it has a leader, which brokers know better than the metadata. One that fails does not keep the others from going on. */
-    private static Optional<Outcome> recover(GokafkaClient client, TopicPartition partition) {
+    private Optional<Outcome> recover(GokafkaClient client, TopicPartition partition) {
         try {
-            return client.partitions().electUncleanLeader(partition)
+            return (acceptLoss
+                            ? client.partitions().electUncleanLeader(partition)
+                            : client.partitions().electLeaderWithoutLoss(partition))
                     ? Optional.of(new Outcome(partition, ""))
                     : Optional.empty();
         } catch (RequestException | OperationTimeoutException e) {

@@ -94,16 +94,17 @@ public final class Revoker {
                     + known.getFirst().getIssuerX500Principal().getName()
                     + "'. Take that authority out of ca.pem on each broker");
         }
+        checkAuthorityIsKnown(serial);
         return serial;
     }
 
     /** Fails when the folder does not know a serial number, and another authority in {@code ca.pem} may have signed that certificate. */
-    public void checkSurelyRevoked(BigInteger serial) {
+    private void checkAuthorityIsKnown(BigInteger serial) {
         if (withSerial(serial).isEmpty()
                 && !folder.certificatesIn("ca.pem").stream().allMatch(this::isOwn)) {
             throw CliException.failed("the certificate with the serial " + text(serial)
-                    + " may still be valid: " + folder.path() + " does not know it, and ca.pem has an authority that"
-                    + " ca.key does not belong to. Name the certificate by --file to be sure, or take the other authority"
+                    + " was not revoked: " + folder.path() + " does not know it, and ca.pem has an authority that"
+                    + " ca.key does not belong to. Name the certificate by --file, or take the other authority"
                     + " out of ca.pem on each broker");
         }
     }

@@ -32,7 +32,7 @@ final class Templates {
 
     private Templates() {}
 
-    /** The whole configuration of the broker on one of the machines. The first one begins the cluster. */
+    /** The whole configuration of the broker on one of the machines. All brokers found the cluster together. */
     static String node(List<String> machines, int index) {
         String host = machines.get(index);
         StringBuilder text = new StringBuilder(BROKER.replace("For each broker", "On " + host))
@@ -42,7 +42,10 @@ final class Templates {
         PORTS.forEach((name, port) -> text.append(
                         name + "-addr=" + new HostPort(host.contains(":") ? "::" : "0.0.0.0", port) + "\n")
                 .append(name + "-advertised-addr=" + new HostPort(host, port) + "\n"));
-        return index == 0 ? text.toString() : text + "join-addr=" + new HostPort(machines.getFirst(), GRPC_PORT) + "\n";
+        return text
+                + machines.stream()
+                        .map(machine -> new HostPort(machine, GRPC_PORT).toString())
+                        .collect(Collectors.joining(",", "join-addr=", "\n"));
     }
 
     static String users(List<ScramCredential> ofAdmin) {

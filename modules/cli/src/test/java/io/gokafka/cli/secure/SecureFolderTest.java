@@ -58,10 +58,9 @@ class SecureFolderTest {
         lists.getLast().verify(next.authority().getCertificate().getPublicKey());
 
         revoker.checkNoneIsLeft("ann");
-        revoker.checkSurelyRevoked(revoker.ofSerial(replaced.getSerialNumber()));
-        new Revoker(old).checkSurelyRevoked(BigInteger.TEN);
-        BigInteger unknown = revoker.ofSerial(BigInteger.TEN);
-        assertThrows(CliException.class, () -> revoker.checkSurelyRevoked(unknown));
+        assertEquals(replaced.getSerialNumber(), revoker.ofSerial(replaced.getSerialNumber()));
+        assertEquals(BigInteger.TEN, new Revoker(old).ofSerial(BigInteger.TEN));
+        assertThrows(CliException.class, () -> revoker.ofSerial(BigInteger.TEN));
         Files.copy(old.certify("bob", 1).getFirst(), next.path().resolve("clients/bob.pem"));
         String left = String.valueOf(
                 assertThrows(CliException.class, () -> revoker.ofUser("bob")).getMessage());

@@ -86,6 +86,12 @@ final class JGroupsConsensus implements Consensus {
     }
 
     @Override
+    public boolean isolate(boolean isIsolated) {
+        channel.isolate(isIsolated);
+        return true;
+    }
+
+    @Override
     public Set<BrokerId> reachable() {
         return channel.reachable();
     }

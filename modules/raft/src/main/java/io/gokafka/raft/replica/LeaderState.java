@@ -107,6 +107,19 @@ final class LeaderState {
         }
     }
 
+    /**
+     * A replica is wanted as a voter. A new leader does not know the learners, so the copy would wait for the learner's poll. A known learner must
+     * answer anew, because the learner may have closed to delete its log.
+     */
+    void invite(BrokerId replica) {
+        Progress known = others.get(replica);
+        boolean isCopying = known != null && (known.mode() == Progress.Mode.INSTALL || known.throttledCopy() != null);
+        if (!isCopying && !replica.equals(context.self()) && !logState.voters().contains(replica)) {
+            context.peers().include(replica);
+            joined(replica);
+        }
+    }
+
     /** A replica asks for the log, because it was opened or misses its leader. */
     void asked(BrokerId replica) {
         Progress progress = others.get(replica);

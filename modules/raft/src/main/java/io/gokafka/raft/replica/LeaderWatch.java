@@ -51,7 +51,9 @@ final class LeaderWatch {
         Progress progress = leading == null ? null : leading.progressOf(preferred);
         long goal = commitSeen;
         commitSeen = context.logState().commit();
-        if (progress == null || !isReady(progress, goal)) {
+        if (progress == null
+                || !isReady(progress, goal)
+                || !context.options().listener().isFitToLead(preferred)) {
             preferredSince = Long.MAX_VALUE;
         } else if (preferredSince == Long.MAX_VALUE) {
             preferredSince = context.now();

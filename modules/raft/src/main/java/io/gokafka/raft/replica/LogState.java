@@ -181,8 +181,8 @@ final class LogState implements AppendCheck.LogView {
         return UncleanElection.isBetween(bounds.lastTerm(), term)
                 ? new ConsensusException.Diverged(what + ": the group has gone on without it")
                 : new InvariantBroken(what
-                        + ": other replicas have lost what was committed; this one stops. Should that be needed, copy the log's folder before"
-                        + " this broker is started again: it then follows the others");
+                        + ": other replicas have lost what was committed; this one stops. To follow the others and keep this log,"
+                        + " stop the broker, and run 'gokafka storage rejoin' on its data directory");
     }
 
     void dropPrefix(long firstIndex) {

@@ -217,8 +217,19 @@ public final class RaftReplica implements ReplicaGroup {
 
     @Override
     public CompletableFuture<BrokerId> leadAlone(Collection<BrokerId> replicas) {
+        return lead(replicas, true);
+    }
+
+    @Override
+    public CompletableFuture<BrokerId> leadAloneWithoutLoss(Collection<BrokerId> replicas) {
+        return lead(replicas, false);
+    }
+
+    private CompletableFuture<BrokerId> lead(Collection<BrokerId> replicas, boolean acceptsLoss) {
         CompletableFuture<BrokerId> done = new CompletableFuture<>();
-        mailbox.post(() -> group.uncleanElection().lead(replicas, done), () -> done.completeExceptionally(whyOver()));
+        mailbox.post(
+                () -> group.uncleanElection().lead(replicas, acceptsLoss, done),
+                () -> done.completeExceptionally(whyOver()));
         return done;
     }
 
@@ -228,7 +239,10 @@ public final class RaftReplica implements ReplicaGroup {
             return CompletableFuture.failedFuture(
                     new ConsensusException.Refused("a group needs distinct voters, not " + voters, null));
         }
-        return onLeader((leading, done) -> group.plannedChanges().changeVoters(voters, done));
+        return onLeader((leading, done) -> {
+            voters.forEach(leading::invite);
+            group.plannedChanges().changeVoters(voters, done);
+        });
     }
 
     private interface LeaderAction<T> {

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.raft.message.RaftMessage;
+import io.gokafka.raft.rules.Quorum;
 import io.gokafka.raft.rules.VoteRules;
 import io.gokafka.raft.rules.VoteRules.Kind;
 import io.gokafka.raft.rules.VoteRules.Verdict;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +41,7 @@ final class UncleanElection {
             long begunAt,
             Set<BrokerId> asked,
             Set<BrokerId> needed,
+            boolean acceptsLoss,
             Map<BrokerId, RaftMessage.VoteResponse> responses,
             CompletableFuture<BrokerId> done) {}
 
@@ -54,10 +57,10 @@ final class UncleanElection {
     }
 
     /** Asks everyone in reach, voter or not: a log may be from before the last change of voters. Who tells it again meanwhile gets the same answer. */
-    void lead(Collection<BrokerId> replicas, CompletableFuture<BrokerId> done) {
+    void lead(Collection<BrokerId> replicas, boolean acceptsLoss, CompletableFuture<BrokerId> done) {
         Inquiry now = inquiry;
         if (now == null) {
-            inquire(replicas, done);
+            inquire(replicas, acceptsLoss, done);
         } else {
             var _ = now.done().whenComplete((leader, fault) -> {
                 if (fault == null) {
@@ -69,13 +72,13 @@ final class UncleanElection {
         }
     }
 
-    private void inquire(Collection<BrokerId> replicas, CompletableFuture<BrokerId> done) {
+    private void inquire(Collection<BrokerId> replicas, boolean acceptsLoss, CompletableFuture<BrokerId> done) {
         long term = context.termState().term() + 1;
         Set<BrokerId> asked = new HashSet<>(context.transport().reachable());
         asked.remove(context.self());
         Set<BrokerId> needed = new TreeSet<>(Comparator.comparing(BrokerId::value));
         needed.addAll(replicas);
-        Inquiry begun = new Inquiry(term, context.now(), asked, needed, new HashMap<>(), done);
+        Inquiry begun = new Inquiry(term, context.now(), asked, needed, acceptsLoss, new HashMap<>(), done);
         inquiry = begun;
         begun.responses().put(context.self(), elections.answer(context.self(), Kind.PRE_VOTE, term));
         asked.forEach(other -> context.transport().send(other, new RaftMessage.VoteRequest(term, Kind.PRE_VOTE)));
@@ -138,7 +141,23 @@ final class UncleanElection {
             // Whoever missed this replica meanwhile may lead by now.
             return Optional.of("the replica was held up, and what it heard is old; try again");
         }
-        return Optional.empty();
+        return ending.acceptsLoss() || hasAllCommitted(ending.responses())
+                ? Optional.empty()
+                : Optional.of("only the missing replicas may have the last acknowledged records");
+    }
+
+    /**
+     * Whether each majority of the best log's voters includes a voter that has answered. A voter counts only if it has not voted since that log's
+     * last term, because the leader of a later term may have changed the voters.
+     */
+    static boolean hasAllCommitted(Map<BrokerId, RaftMessage.VoteResponse> responses) {
+        RaftMessage.VoteResponse best = Objects.requireNonNull(responses.get(leader(responses)));
+        return !Quorum.isMajority(best.voters(), voter -> {
+            RaftMessage.VoteResponse answer = responses.get(voter);
+            return answer == null
+                    || answer.verdict() != Verdict.GRANTED
+                    || answer.term() != best.end().term();
+        });
     }
 
     private boolean canElect(Inquiry ending) {

@@ -3,6 +3,7 @@ package io.gokafka.harness.cluster;
 import io.gokafka.api.LogId;
 import io.gokafka.faultydisk.PowerLoss;
 import io.gokafka.harness.Folders;
+import io.gokafka.harness.Shell;
 import io.gokafka.storage.faulty.Damage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -173,5 +174,20 @@ public final class Disk {
             properties.store(out, null);
         }
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** The data directory. */
+    public Path data() {
+        return layout.data(id);
+    }
+
+    /** The disk is stalled while this file exists. */
+    public Path stallSign() {
+        return layout.directory().resolve(id + ".stalled").toAbsolutePath();
+    }
+
+    /** Runs {@code gokafka storage rejoin}; the broker is stopped. */
+    public void rejoin() throws IOException {
+        Shell.run(layout.image().resolve("bin/gokafka").toString(), "storage", "rejoin", data().toString());
     }
 }

@@ -2,6 +2,7 @@ package io.gokafka.harness.cluster;
 
 import io.gokafka.harness.net.Network.Place;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +16,16 @@ final class Launch {
      * @param members brokers to join, perhaps none
      */
     static Process start(Layout layout, Place place, String id, Disk disk, List<String> members) throws IOException {
+        return builder(layout, place, id, disk, members).start();
+    }
+
+    /** Starts it on another data directory, with a log of its own. */
+    static Process startOn(Path data, Path log, ProcessBuilder usual) throws IOException {
+        usual.command().set(usual.command().indexOf("--data-dir") + 1, data.toString());
+        return usual.redirectOutput(log.toFile()).start();
+    }
+
+    static ProcessBuilder builder(Layout layout, Place place, String id, Disk disk, List<String> members) {
         ProcessBuilder builder = new ProcessBuilder(command(layout, place, id, disk, members))
                 .directory(layout.directory().toFile())
                 .redirectErrorStream(true)
@@ -24,7 +35,8 @@ final class Launch {
         builder.environment()
                 .replaceAll((key, value) ->
                         value.replace("{clock}", layout.clock(id).toString()));
-        return builder.start();
+        builder.environment().put("HARNESS_STALL", disk.stallSign().toString());
+        return builder;
     }
 
     private static List<String> command(Layout layout, Place place, String id, Disk disk, List<String> members) {

@@ -1,11 +1,16 @@
 package io.gokafka.harness.cluster;
 
+import io.gokafka.api.HostPort;
 import io.gokafka.harness.Await;
 import io.gokafka.harness.Shell;
+import io.gokafka.harness.net.Network;
 import io.gokafka.harness.net.Network.Place;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -294,6 +299,40 @@ public final class Node {
             return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
         } catch (IOException e) {
             return false; // not ready, then
+        }
+    }
+
+    /**
+     * Starts a process with this broker's name on a data directory, and waits for its refusal. Beside a running broker, the process gets other ports.
+     *
+     * @throws IllegalStateException when the process is not refused with these words
+     */
+    public void expectRefusal(Path data, String words) throws IOException {
+        Place at = isRunning()
+                ? new Place(
+                        number(),
+                        place.command(),
+                        beside(place.grpc()),
+                        beside(place.kafka()),
+                        beside(place.raft()),
+                        beside(place.http()))
+                : place;
+        Path log = layout.directory().resolve("refused-" + id + ".txt");
+        Process refused = Launch.startOn(data, log, Launch.builder(layout, at, id, disk, List.of()));
+        try {
+            Await.until(id + " is refused on " + data + ", see " + log, Cluster.PATIENCE, () -> !refused.isAlive());
+        } finally {
+            refused.destroyForcibly();
+        }
+        if (!Files.readString(log).contains(words)) {
+            throw new IllegalStateException(log + " does not say '" + words + "'");
+        }
+    }
+
+    private static Network.Listener beside(Network.Listener listener) throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return Network.Listener.at(
+                    new HostPort(HostPort.parse(listener.bind()).host(), free.getLocalPort()).toString());
         }
     }
 }

@@ -10,11 +10,12 @@ import java.util.stream.Stream;
 /** All kinds of faults, by name. */
 public final class Faults {
     /** Names for several of them. */
-    private static final List<String> GROUPS = List.of("all", "none", "process", "network", "disk", "cluster", "long");
+    private static final List<String> GROUPS =
+            List.of("all", "none", "process", "network", "disk", "cluster", "long", "mistakes");
 
     private Faults() {}
 
-    /** Every kind. */
+    /** Every kind but the {@link Mistakes}, which need a cluster without other faults. */
     public static List<Fault> all() {
         return Stream.of(
                         ProcessFaults.all(),
@@ -24,6 +25,11 @@ public final class Faults {
                         LongFaults.all())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Every kind that has a name. */
+    public static List<Fault> withMistakes() {
+        return Stream.concat(all().stream(), Mistakes.all().stream()).toList();
     }
 
     /** Whether a seed with all faults has two brokers down for long. */
@@ -59,14 +65,15 @@ public final class Faults {
             case "network" -> NetworkFaults.all();
             case "disk" -> DiskFaults.all();
             case "cluster" -> ClusterFaults.all();
+            case "mistakes" -> Mistakes.all();
             case "long" -> LongFaults.all();
             default ->
-                List.of(all().stream()
+                List.of(withMistakes().stream()
                         .filter(f -> f.name().equals(name))
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException("no fault is called '" + name + "'; there are "
                                 + String.join(", ", GROUPS) + ", "
-                                + all().stream().map(Fault::name).collect(Collectors.joining(", ")))));
+                                + withMistakes().stream().map(Fault::name).collect(Collectors.joining(", ")))));
         };
     }
 }

@@ -31,6 +31,9 @@ final class Disk {
     private int crashes;
     private boolean slow;
     private boolean full;
+    private boolean stalled;
+    private String name = "disk";
+    private int copies;
 
     Disk(Scheduler chance) {
         this.chance = chance;
@@ -42,13 +45,33 @@ final class Disk {
     }
 
     private Path place() {
-        return Path.of("after-" + crashes + "-crashes");
+        return Path.of(name + "-after-" + crashes + "-crashes");
     }
 
     void crash() {
         Path before = place();
         crashes++;
         memory.copyAfterCrash(before, place(), log -> chance.between(log.durableIndex(), log.lastIndex() + 1));
+    }
+
+    /** A snapshot of what is durable now. */
+    Disk copy() {
+        Disk copy = new Disk(chance);
+        copy.memory = memory;
+        copy.name = name + "." + ++copies;
+        memory.copyDurable(place(), copy.place());
+        return copy;
+    }
+
+    void stalled(boolean now) {
+        stalled = now;
+    }
+
+    /** Returns when the disk is not stalled. */
+    void awaitAnswer() {
+        while (stalled) {
+            Waits.exactly(SLOW_SYNC_NANOS);
+        }
     }
 
     void erase() {
@@ -69,6 +92,7 @@ final class Disk {
 
     private void awaitSync() {
         Waits.exactly(syncNanos());
+        awaitAnswer();
     }
 
     private long syncNanos() {
@@ -139,6 +163,7 @@ final class Disk {
                     if (doneAt > System.nanoTime()) {
                         Waits.exactly(doneAt - System.nanoTime());
                     }
+                    awaitAnswer();
                     return chance.between(0, 8) == 0
                             ? OptionalLong.empty()
                             : OptionalLong.of(Math.min(wanted, log.sync()));

@@ -20,6 +20,8 @@ enum Fault {
     LATE_REQUESTS,
     SLOW_DISK,
     FULL_DISK,
+    /** No sync of a broker returns, mostly for longer than {@code disk-stall-timeout}. */
+    STALLED_DISK,
     /** The wall clock of a broker jumps by up to five minutes. */
     CLOCK_JUMP,
     /** Some brokers are away for up to two hours. */

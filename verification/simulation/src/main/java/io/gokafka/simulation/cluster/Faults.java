@@ -117,6 +117,12 @@ final class Faults {
                 machine.disk().full(true);
                 during(() -> machine.disk().full(false));
             }
+            case STALLED_DISK -> {
+                Disk disk = machine.disk();
+                disk.stalled(true);
+                Thread.sleep(Duration.ofMillis(LONGEST_FAULT_MILLIS));
+                during(() -> disk.stalled(false));
+            }
             case CLOCK_JUMP -> machine.setClock(chance.between(-CLOCK_JUMP_MILLIS, CLOCK_JUMP_MILLIS));
             case LONG_OUTAGE -> longOutage(machine);
             case MOVE -> {

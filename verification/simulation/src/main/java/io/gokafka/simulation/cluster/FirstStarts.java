@@ -1,6 +1,5 @@
 package io.gokafka.simulation.cluster;
 
-import io.gokafka.api.LogId;
 import io.gokafka.simulation.runtime.SimulatedProcess;
 import io.gokafka.simulation.runtime.Story;
 import io.gokafka.simulation.world.Scheduler;
@@ -13,13 +12,11 @@ import java.util.Optional;
 final class FirstStarts {
     private static final long LATEST_START_MILLIS = 3_000;
     private static final long LONGEST_FAULT_MILLIS = 6_000;
-    private static final Duration TO_SETTLE = Duration.ofSeconds(40);
 
     private final Cluster cluster;
     private final Scheduler chance;
     private final List<Machine> machines;
     private final List<Thread> threads = new ArrayList<>();
-    private Optional<Machine> lost = Optional.empty();
 
     FirstStarts(Cluster cluster) {
         this.cluster = cluster;
@@ -28,11 +25,11 @@ final class FirstStarts {
     }
 
     /**
-     * Returns whether the cluster has formed. Fails the run when the cluster has not formed although it could.
+     * Returns when the cluster has formed.
      *
      * @param hasOneList whether all brokers list all; else the first broker lists nobody, and the others list the first
      */
-    boolean make(boolean hasOneList) throws InterruptedException {
+    void make(boolean hasOneList) throws InterruptedException {
         for (Machine machine : machines) {
             boolean isFirst = machine.equals(machines.getFirst());
             machine.joinThrough(hasOneList ? machines : isFirst ? List.of() : List.of(machines.getFirst()));
@@ -51,23 +48,13 @@ final class FirstStarts {
         for (Thread thread : threads) {
             thread.join();
         }
-        long settled = System.nanoTime() + TO_SETTLE.toNanos();
-        ClusterRun.await(() -> areReady() || (System.nanoTime() > settled && hasLostFirstElection())
-                ? Optional.empty()
-                : Optional.of("the cluster does not form"));
-        return areReady();
+        ClusterRun.await(() -> areReady() ? Optional.empty() : Optional.of("the cluster does not form"));
     }
 
     private boolean areReady() {
         return machines.stream()
                 .allMatch(machine ->
                         machine.running().filter(BrokerProcess::isReady).isPresent());
-    }
-
-    /** The lost disk was part of the only majority that has ever voted. No Raft group can go on after that. */
-    private boolean hasLostFirstElection() {
-        int voted = new Replicas(cluster).withVote(LogId.CLUSTER);
-        return lost.isPresent() && voted > 0 && voted <= machines.size() / 2;
     }
 
     private void disturb() throws InterruptedException {
@@ -97,7 +84,7 @@ final class FirstStarts {
         awaitMoment();
         Machine machine = chance.below(2) == 0 ? machines.getFirst() : cluster.any(machines);
         Story.tell(() -> "FAULT lost disk " + machine);
-        lost = Optional.of(machine);
+
         machine.replaceDisk();
         sleepUpTo(LONGEST_FAULT_MILLIS >> chance.below(12));
         machine.start();

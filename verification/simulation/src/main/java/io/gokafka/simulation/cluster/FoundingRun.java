@@ -25,8 +25,8 @@ import java.util.function.Supplier;
  * be two clusters ({@link OneCluster}), and no acknowledged record may be lost. Must be loaded by a
  * {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
-public final class FoundingRun implements Runs {
-    private static final TopicPartition EVENTS = new TopicPartition("events", 0);
+public sealed class FoundingRun implements Runs permits MistakeRun {
+    static final TopicPartition EVENTS = new TopicPartition("events", 0);
     private static final int LOSSES = 2;
 
     private Supplier<String> story = () -> "";
@@ -64,12 +64,9 @@ public final class FoundingRun implements Runs {
     }
 
     /** Returns how many records the cluster has at the end. */
-    private static long script(Cluster cluster, IdempotentWriter writer, ClientHistory history)
-            throws InterruptedException {
+    long script(Cluster cluster, IdempotentWriter writer, ClientHistory history) throws InterruptedException {
         boolean hasOneList = cluster.chance().below(4) > 0;
-        if (!new FirstStarts(cluster).make(hasOneList)) {
-            return 0;
-        }
+        new FirstStarts(cluster).make(hasOneList);
         new Operator(cluster).createTopic(EVENTS.topic(), 1, Map.of("retention.ms", "-1"));
         LostDisks disks = new LostDisks(cluster, hasOneList, () -> {
             while (!writer.step()) {
@@ -87,7 +84,7 @@ public final class FoundingRun implements Runs {
         return records.size();
     }
 
-    private static List<Stored> readAll(Cluster cluster) throws InterruptedException {
+    static List<Stored> readAll(Cluster cluster) throws InterruptedException {
         Fetcher fetcher = new Fetcher(Library.JAVA, cluster.newClientNode());
         List<Stored> records = new ArrayList<>();
         long[] next = {0};

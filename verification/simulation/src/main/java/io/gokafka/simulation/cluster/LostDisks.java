@@ -171,11 +171,11 @@ final class LostDisks {
         member.duty(Machine.Duty.LOST);
     }
 
-    private static void awaitRefusal(Machine machine) throws InterruptedException {
+    static void awaitRefusal(Machine machine) throws InterruptedException {
         ClusterRun.await(() -> machine.expectsRefusal() ? Optional.of(machine + " is not refused") : Optional.empty());
     }
 
-    private void awaitWhole() throws InterruptedException {
+    void awaitWhole() throws InterruptedException {
         ClusterRun.await(
                 () -> members().stream().allMatch(LostDisks::isReady) && new Replicas(cluster).surviveALostDisk()
                         ? new Replicas(cluster).unevenGroup()
@@ -190,7 +190,7 @@ final class LostDisks {
                         .findFirst();
     }
 
-    private static boolean isReady(Machine machine) {
+    static boolean isReady(Machine machine) {
         return machine.running().filter(BrokerProcess::isReady).isPresent();
     }
 

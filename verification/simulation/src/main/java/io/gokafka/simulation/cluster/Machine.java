@@ -4,12 +4,16 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.simulation.runtime.Story;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A machine for one broker: its address, disk and data directory, and the broker's process while one runs. */
@@ -27,14 +31,14 @@ final class Machine {
         LOST
     }
 
-    /** A disk with the number of its data directory. */
-    record Volume(Disk disk, int directory) {}
+    /** A disk with its data directory. */
+    record Volume(Disk disk, Path directory) {}
 
     private final Cluster cluster;
     private final int node;
     private BrokerId id;
     private Disk disk;
-    private int directory;
+    private Path directory;
     private Optional<List<Machine>> joinList = Optional.empty();
     private boolean expectsRefusal;
     private Duty duty = Duty.UNUSED;
@@ -48,6 +52,7 @@ final class Machine {
         this.node = node;
         id = new BrokerId("b" + (node + 1));
         disk = new Disk(cluster.chance());
+        directory = cluster.folder().resolve(node + "-0");
     }
 
     /** The number of this machine in the network. */
@@ -68,7 +73,11 @@ final class Machine {
     }
 
     Path dataDirectory() {
-        return cluster.folder().resolve(node + "-" + directory);
+        return directory;
+    }
+
+    private Path newDirectory() {
+        return cluster.folder().resolve(node + "-" + ++directories);
     }
 
     Duty duty() {
@@ -148,7 +157,20 @@ final class Machine {
 
     /** An empty disk. */
     Volume newVolume() {
-        return new Volume(new Disk(cluster.chance()), ++directories);
+        return new Volume(new Disk(cluster.chance()), newDirectory());
+    }
+
+    /** A copy of what is durable on this machine's disk. */
+    Volume snapshot() {
+        Path copy = newDirectory();
+        try (Stream<Path> tree = Files.walk(directory)) {
+            for (Path path : tree.toList()) {
+                Files.copy(path, copy.resolve(directory.relativize(path)));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new Volume(disk.copy(), copy);
     }
 
     /** Cuts the power, and puts a disk in. Returns the disk that was there. */
@@ -175,7 +197,7 @@ final class Machine {
     void replaceDisk() {
         crash();
         disk.erase();
-        directory = ++directories;
+        directory = newDirectory();
     }
 
     void setClock(long offsetMillis) {

@@ -68,7 +68,15 @@ public final class OperatingSystem {
     }
 
     @Replaces(FILE)
-    public static void force(FileChannel channel, boolean metaData) {}
+    public static void force(FileChannel channel, boolean metaData) {
+        if (!metaData) { // the disk's probe; the operator's tools sync the metadata of a file too
+            BrokerProcess.current().machine().disk().awaitAnswer();
+        }
+    }
+
+    /** Simulated threads have no carriers. */
+    @Replaces("io.gokafka.broker.disk.SlowWrites")
+    public static void spareCarriers(int spare) {}
 
     @Replaces("io.gokafka.broker.disk.DiskSpace$Probe")
     public static DiskSpace.Probe of(Path directory) {

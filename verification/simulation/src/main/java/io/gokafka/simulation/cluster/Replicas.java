@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.storage.Vote;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,11 +54,18 @@ final class Replicas {
                         }));
     }
 
-    /** How many running replicas of a group have a vote on their disks. */
-    int withVote(LogId group) {
-        return (int) groups.getOrDefault(group, Map.of()).values().stream()
-                .filter(Replicas::hasVoted)
-                .count();
+    /** The voters of a topic's first partition by its leader of the latest term, that leader first. Empty without a leader. */
+    List<BrokerId> leaderFirst(String topic) {
+        return groups.entrySet().stream()
+                .filter(group -> group.getKey().value().startsWith(topic + "-0."))
+                .flatMap(group -> group.getValue().values().stream())
+                .map(SimulatedConsensus.ReplicaStatus::status)
+                .filter(GroupStatus::isLeader)
+                .max(Comparator.comparingLong(status -> status.role().term()))
+                .stream()
+                .flatMap(status -> Stream.concat(status.role().leader().stream(), status.voters().stream()))
+                .distinct()
+                .toList();
     }
 
     private static boolean hasVoted(SimulatedConsensus.@Nullable ReplicaStatus replica) {

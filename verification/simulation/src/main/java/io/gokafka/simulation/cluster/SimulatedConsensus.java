@@ -58,6 +58,7 @@ final class SimulatedConsensus implements Consensus, Timers {
     private Consumer<Set<BrokerId>> listener = _ -> {};
     private Set<UUID> fenced = Set.of();
     private long rounds;
+    private boolean isIsolated;
 
     private SimulatedConsensus(BrokerProcess broker, ConsensusContext context, RaftSettings settings) {
         this.broker = broker;
@@ -128,7 +129,9 @@ final class SimulatedConsensus implements Consensus, Timers {
     /** Whether the other broker can be in this broker's view: it is not fenced, and is no second process with this broker's name. */
     boolean admits(SimulatedConsensus other) {
         return equals(other)
-                || (!other.context.self().equals(context.self())
+                || (!isIsolated
+                        && !other.isIsolated
+                        && !other.context.self().equals(context.self())
                         && other.context.directory().filter(fenced::contains).isEmpty());
     }
 
@@ -138,6 +141,13 @@ final class SimulatedConsensus implements Consensus, Timers {
         Map<BrokerId, SimulatedConsensus> admitted = new LinkedHashMap<>(view);
         admitted.values().removeIf(other -> !admits(other));
         see(admitted);
+    }
+
+    @Override
+    public boolean isolate(boolean now) {
+        isIsolated = now;
+        broker.cluster().failureDetector().silenceBegins();
+        return true;
     }
 
     /** The failure detector has a new view. */
@@ -207,7 +217,7 @@ final class SimulatedConsensus implements Consensus, Timers {
 
     private void received(SimulatedConsensus sender, LogId id, RaftMessage message, byte[] payload) {
         Group group = groups.get(id);
-        if (group != null && sender.equals(view.get(sender.context.self()))) {
+        if (group != null && !isIsolated && !sender.isIsolated && sender.equals(view.get(sender.context.self()))) {
             group.replica.received(sender.context.self(), message, ByteBuffer.wrap(payload));
         }
     }

@@ -73,7 +73,10 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
                 FeatureLevel.BASE);
         ShareGroupService shares = new ShareGroupService(coordinators);
         context.provide(ShareGroups.class, shares);
-        new GroupHandlers(kernel.metadata(), coordinators, kernel.topicCreation(), shares).addTo(context.requests());
+        RecoveredOffsets recovered =
+                new RecoveredOffsets(kernel.self(), kernel.metadata()::image, kernel.partitionLeaders());
+        new GroupHandlers(kernel.metadata(), coordinators, kernel.topicCreation(), shares, recovered)
+                .addTo(context.requests());
         new GroupConfigHandlers(kernel.metadata(), kernel.leader(), settings).addTo(context.requests());
         context.find(TransactionOutcomes.class).ifPresent(outcomes -> {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);

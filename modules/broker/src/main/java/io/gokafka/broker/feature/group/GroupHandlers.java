@@ -27,12 +27,15 @@ final class GroupHandlers {
     private final CoordinatorRuntime<GroupCoordinator> coordinators;
     private final TopicCreation creation;
     private final ShareGroupService shares;
+    private final RecoveredOffsets recovered;
 
     GroupHandlers(
             ClusterMetadata metadata,
             CoordinatorRuntime<GroupCoordinator> coordinators,
             TopicCreation creation,
-            ShareGroupService shares) {
+            ShareGroupService shares,
+            RecoveredOffsets recovered) {
+        this.recovered = recovered;
         this.shares = shares;
         this.metadata = metadata;
         this.coordinators = coordinators;
@@ -49,7 +52,8 @@ final class GroupHandlers {
                 (CommitOffsets r, RequestContext c) -> coordinator(r.group()).commit(r));
         router.add(
                 FetchOffsets.class,
-                (FetchOffsets r, RequestContext c) -> coordinator(r.group()).fetch(r));
+                (FetchOffsets r, RequestContext c) ->
+                        coordinator(r.group()).fetch(r).thenCompose(recovered::correct));
         router.add(
                 DescribeGroup.class,
                 (DescribeGroup r, RequestContext c) -> coordinator(r.group()).describe(r));

@@ -102,6 +102,7 @@ public final class ManagementFeature implements BrokerFeature {
                     kernel.hosted(),
                     groups,
                     kernel.space(),
+                    kernel.directory().disks(),
                     meters::traffic,
                     security,
                     context.find(LostBrokersInService.class).orElse(Set::of),

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -33,10 +34,11 @@ import java.util.stream.Collectors;
  *
  * <p>Threading: safe for use by several threads; blocks.
  *
- * @param recoveries how often the cluster was recovered
+ * @param recoveries how often the cluster or the registry's partition was recovered
  * @param nanoTime a monotonic clock
  */
-record Registrar(SchemaParser parser, Capacity capacity, int recoveries, InstantSource clock, LongSupplier nanoTime) {
+record Registrar(
+        SchemaParser parser, Capacity capacity, IntSupplier recoveries, InstantSource clock, LongSupplier nanoTime) {
     /** No comparison begins later than this after the schema was parsed. */
     static final Duration CHECK_TIME = Duration.ofSeconds(4);
 
@@ -58,7 +60,7 @@ record Registrar(SchemaParser parser, Capacity capacity, int recoveries, Instant
         long deadline = deadline();
         while (true) {
             Registration registration = new Registration(
-                    request, parsed.candidate(), Set.copyOf(passed), capacity, recoveries, clock.millis());
+                    request, parsed.candidate(), Set.copyOf(passed), capacity, recoveries.getAsInt(), clock.millis());
             switch (registry.decide(registration::decide)) {
                 case Registration.Outcome.Done(RegisterSchema.Result result) -> {
                     return result;

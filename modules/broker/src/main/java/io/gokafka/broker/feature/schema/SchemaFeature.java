@@ -69,8 +69,12 @@ public final class SchemaFeature implements BrokerFeature {
             Capacity capacity = new Capacity(settings.get(SchemaKeys.MAX_BYTES));
             int recoveries =
                     ClusterGeneration.of(kernel.directory().clusterId()).recoveries();
-            Registrar registrar =
-                    new Registrar(parser.join(), capacity, recoveries, InstantSource.system(), System::nanoTime);
+            Registrar registrar = new Registrar(
+                    parser.join(),
+                    capacity,
+                    () -> recoveries + uncleanElections(kernel.hosted()),
+                    InstantSource.system(),
+                    System::nanoTime);
             RegistryLeader leader = new RegistryLeader(kernel);
             KnownSchemas known = new KnownSchemas(kernel.hosted(), leader, System::nanoTime);
 
@@ -104,5 +108,13 @@ public final class SchemaFeature implements BrokerFeature {
         public Optional<SchemaUsage.Figures> figures() {
             return RegistryPartition.in(hosted).map(RegistryPartition::figures);
         }
+    }
+
+    /** The term counts them: an unclean election adds 2^16, and a recovery of the cluster adds 2^20. */
+    private static int uncleanElections(HostedPartitions hosted) {
+        long term = hosted.find(SchemasState.TOPIC, 0)
+                .map(partition -> partition.replica().role().term())
+                .orElse(0L);
+        return (int) ((term >> 16) % 16);
     }
 }

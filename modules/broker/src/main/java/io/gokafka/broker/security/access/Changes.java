@@ -43,6 +43,7 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeCopies;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
@@ -92,6 +93,7 @@ import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.ReassignPartition;
+import io.gokafka.api.request.RecoverPartition;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
@@ -167,6 +169,7 @@ public final class Changes {
                         r.add().stream().map(acl -> "add: " + acl));
             case ElectLeader r ->
                 Stream.of((r.unclean() ? "unclean" : "preferred") + " leader for " + r.topic() + "-" + r.partition());
+            case RecoverPartition r -> Stream.of("leader without loss for " + r.topic() + "-" + r.partition());
             case ReassignPartition r ->
                 Stream.of(r.topic() + "-" + r.partition()
                         + r.replicas().map(replicas -> " to " + replicas).orElse(" stays"));
@@ -273,6 +276,7 @@ public final class Changes {
                     DescribeProducers _,
                     DescribeQuotas _,
                     DescribeReplicas _,
+                    DescribeLeaders _,
                     DescribeStatus _,
                     DescribeThrottles _,
                     DescribeTransaction _,

@@ -30,6 +30,7 @@ import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeFounding;
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQuotas;
@@ -48,6 +49,7 @@ import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.ReassignPartition;
+import io.gokafka.api.request.RecoverPartition;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.Request;
@@ -92,6 +94,7 @@ record RequestRules(TopicRules topics, FeatureRules features) {
             case DescribeQuotas _, DescribeThrottles _ ->
                 who.needs(cluster(DESCRIBE_CONFIGS)).ask(request);
             case ElectLeader r -> who.change(cluster(ALTER), r);
+            case RecoverPartition r -> who.change(cluster(ALTER), r);
             case ReassignPartition r -> who.change(cluster(ALTER), r);
             case AlterReplicationFactor r -> who.change(cluster(ALTER), r);
             case MoveReplicas r -> who.change(cluster(ALTER), r);
@@ -102,7 +105,8 @@ record RequestRules(TopicRules topics, FeatureRules features) {
             case AlterAcls r -> alter(r, who);
             case AlterUser r -> who.changeSecurity(r);
             case JoinCluster r -> who.mustBeBroker().change(cluster(CLUSTER_ACTION), r);
-            case DescribeFounding _, ContactBroker _ -> who.mustBeBroker().ask(request);
+            case DescribeFounding _, ContactBroker _, DescribeLeaders _ ->
+                who.mustBeBroker().ask(request);
             case ReportLeaders r -> who.mustBeBroker().ask(r);
             default -> features.apply(request, who);
         };

@@ -145,6 +145,15 @@ final class Followers {
         }
     }
 
+    /** The replica counts again only after its next answer. A learner may have closed, to delete its log. */
+    void awaitAnswer(BrokerId replica) {
+        Feed feed = feeds.get(replica);
+        if (feed != null) {
+            feed.counts = false;
+            feed.ticksWithoutProgress = 0;
+        }
+    }
+
     /** A replica has closed. */
     void left(BrokerId replica) {
         learners.remove(replica);

@@ -128,10 +128,10 @@ final class GuardedFollower extends Follower {
     /** Raft excludes a conflict with a committed entry (section 5.4.3), so other replicas have lost that entry. */
     private void checkNotCommitted(long conflict) {
         if (conflict <= log.commitIndex()) {
-            throw new IllegalStateException(
-                    "the log of the leader of term " + raft.currentTerm() + " differs at index "
-                            + conflict + " from this replica's log, which is committed up to " + log.commitIndex()
-                            + ": other replicas have lost committed entries. Copy the log's folder before this broker is started again");
+            throw new IllegalStateException("the log of the leader of term " + raft.currentTerm() + " differs at index "
+                    + conflict + " from this replica's log, which is committed up to " + log.commitIndex()
+                    + ": other replicas have lost committed entries. To follow the others and keep this log,"
+                    + " stop the broker, and run 'gokafka storage rejoin' on its data directory");
         }
     }
 

@@ -88,6 +88,12 @@ final class JGroupsRaftConsensus implements Consensus, Timers {
     }
 
     @Override
+    public boolean isolate(boolean isIsolated) {
+        channel.isolate(isIsolated);
+        return true;
+    }
+
+    @Override
     public Set<BrokerId> reachable() {
         return channel.reachable();
     }

@@ -70,6 +70,7 @@ final class PlannedTerms {
         endChange(refused("the voters " + voters + " are wanted instead"));
         long deadline = group.now() + group.shared().settings().catchUpTimeout().toNanos();
         change = new Wish<>(voters, deadline, done);
+        voters.stream().filter(voter -> !log.voters().contains(voter)).forEach(group.followers()::awaitAnswer);
     }
 
     /** Whether a change waits for a replica. */
@@ -135,7 +136,9 @@ final class PlannedTerms {
 
     /** Leadership returns to the first voter once that voter has kept up for a while. */
     private void rebalance() {
-        if (!wantsRebalance() || !group.followers().counts(log.voters().getFirst())) {
+        if (!wantsRebalance()
+                || !group.listener().isFitToLead(log.voters().getFirst())
+                || !group.followers().counts(log.voters().getFirst())) {
             rebalanceAt = 0;
         } else if (rebalanceAt == 0) {
             rebalanceAt =

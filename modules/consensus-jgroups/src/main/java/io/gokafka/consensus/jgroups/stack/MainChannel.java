@@ -53,8 +53,9 @@ public final class MainChannel implements AutoCloseable {
     private final ReentrantLock viewLock = new ReentrantLock();
 
     private Set<UUID> fenced = Set.of();
+    private @Nullable View latest;
 
-    /** The latest view, without the members that are fenced. */
+    /** The latest view, as {@link #admit} leaves it. */
     private volatile @Nullable View admitted;
 
     private MainChannel(
@@ -191,19 +192,41 @@ public final class MainChannel implements AutoCloseable {
         try {
             fenced = Set.copyOf(directories);
             View before = admitted;
-            if (before != null && admit(before).size() < before.size()) {
-                show(admit(before), SubView::replace);
+            View all = latest;
+            if (before != null && all != null && !admit(all).getMembers().equals(before.getMembers())) {
+                show(admit(all), SubView::replace);
             }
         } finally {
             viewLock.unlock();
         }
     }
 
+    /** Drops all messages to and from other brokers, or ends that. */
+    public void isolate(boolean isIsolated) {
+        transport.isolate(isIsolated);
+    }
+
+    /** A view without fenced members, and with one process for each broker. */
     private View admit(View view) {
-        List<Address> members = view.getMembers().stream()
-                .filter(member -> member.equals(channel.getAddress()) || !RaftIds.runsOnAny(member, fenced))
-                .toList();
+        Map<BrokerId, Address> processes = new HashMap<>();
+        for (Address member : view.getMembersRaw()) {
+            if (member.equals(channel.getAddress()) || !RaftIds.runsOnAny(member, fenced)) {
+                RaftIds.brokerOf(member).ifPresent(broker -> processes.merge(broker, member, this::chooseProcess));
+            }
+        }
+        List<Address> members =
+                view.getMembers().stream().filter(processes::containsValue).toList();
         return members.size() == view.size() ? view : new View(view.getViewId(), members);
+    }
+
+    /** A second process never displaces a living one. A process whose socket address a later process has is dead. */
+    private Address chooseProcess(Address earlier, Address later) {
+        if (earlier.equals(channel.getAddress()) || later.equals(channel.getAddress())) {
+            return channel.getAddress();
+        }
+        View before = admitted;
+        boolean laterCounts = before != null && before.containsMember(later);
+        return laterCounts || transport.haveSameSocketAddress(earlier, later) ? later : earlier;
     }
 
     private void show(View view, BiConsumer<SubView, View> telling) {
@@ -231,7 +254,7 @@ public final class MainChannel implements AutoCloseable {
         if (view != null) {
             for (Address address : view.getMembersRaw()) {
                 if (RaftIds.brokerOf(address).filter(broker::equals).isPresent()) {
-                    version = RaftIds.wireVersionOf(address); // of two lives of a broker the later counts
+                    version = RaftIds.wireVersionOf(address);
                 }
             }
         }
@@ -281,6 +304,7 @@ public final class MainChannel implements AutoCloseable {
         public void viewAccepted(View view) {
             viewLock.lock();
             try {
+                latest = view;
                 show(admit(view), SubView::offer);
             } finally {
                 viewLock.unlock();

@@ -4,13 +4,16 @@ import io.gokafka.raft.replica.ElectionRate;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Collection;
+import java.util.Objects;
 import org.jgroups.Address;
+import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.blocks.cs.BaseServer;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCP;
 import org.jgroups.stack.IpAddress;
+import org.jgroups.util.MessageBatch;
 
 /**
  * TCP without the socket for diagnostics, with a sending thread for each peer, so that a slow one delays no other, and with large
@@ -25,6 +28,7 @@ final class QuietTcp extends TCP {
     /** Messages that a sending thread takes from its queue at once. It keeps them, though sent, until it takes as many again. */
     private static final int TAKEN_AT_ONCE = 16;
 
+    private volatile boolean isIsolated;
     private final int maxBundle;
     private final PeerSockets sockets;
     private final PeerBundler peers = new PeerBundler();
@@ -114,6 +118,37 @@ final class QuietTcp extends TCP {
         } catch (Exception e) {
             log.debug("%s cannot be reached again: %s", peer, e);
         }
+    }
+
+    /** Drops all messages to and from other brokers, or ends that. JGroups' own protocol for that needs the desktop module. */
+    void isolate(boolean now) {
+        isIsolated = now;
+    }
+
+    @Override
+    public void send(Address to, byte[] bytes, int offset, int length) throws Exception {
+        if (!isIsolated) {
+            super.send(to, bytes, offset, length);
+        }
+    }
+
+    @Override
+    public void passMessageUp(Message message, boolean matchesCluster, boolean multicast, boolean discardsOwn) {
+        if (!isIsolated || Objects.equals(message.getSrc(), local_addr)) {
+            super.passMessageUp(message, matchesCluster, multicast, discardsOwn);
+        }
+    }
+
+    @Override
+    public void passBatchUp(MessageBatch batch, boolean matchesCluster, boolean discardsOwn) {
+        if (!isIsolated || Objects.equals(batch.sender(), local_addr)) {
+            super.passBatchUp(batch, matchesCluster, discardsOwn);
+        }
+    }
+
+    boolean haveSameSocketAddress(Address one, Address other) {
+        PhysicalAddress address = logical_addr_cache.get(one);
+        return address != null && address.equals(logical_addr_cache.get(other));
     }
 
     boolean connectsByTls() {

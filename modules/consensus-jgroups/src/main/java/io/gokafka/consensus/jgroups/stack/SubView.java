@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * sends what would go to everyone to exactly those. So a group tests majorities against its own replicas, not against all
  * brokers.
  *
- * <p>When a broker was restarted before its old address left the view, both are in it: the later one counts.
- *
  * <p>{@link MainChannel} tells of the views. A group that is connected while the view changes may be told of two views in the wrong order. So a view
  * that is not newer than the last one is passed over.
  *

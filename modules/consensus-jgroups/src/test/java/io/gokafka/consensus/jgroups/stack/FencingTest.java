@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.stack.Protocol;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,36 @@ class FencingTest {
     }
 
     @Test
+    void secondProcessCountsOnlyOnceTheFirstIsGone() throws Exception {
+        UUID directory = UUID.randomUUID();
+        try (MainChannel a = open(A, ofA, UUID.randomUUID())) {
+            a.joined().join();
+            SubView group = new SubView(A, List.of(A, B));
+            a.fork("group", group, new Protocol() {
+                @Override
+                public @Nullable Object up(Event event) {
+                    return null;
+                }
+            });
+            try (MainChannel original = open(B, ofB, directory)) {
+                Await.until("b is there", () -> group.reachable().contains(B));
+                Address first = group.addressOf(B).orElseThrow();
+                HostPort elsewhere = new HostPort("127.0.0.1", FreePorts.next());
+                try (MainChannel copy = open(B, elsewhere, directory)) {
+                    Await.until("the copy is connected", () -> copy.reachable().contains(A));
+                    assertEquals(Optional.of(first), group.addressOf(B));
+                    original.isolate(true);
+                    Await.until(
+                            "the copy counts",
+                            () -> group.addressOf(B)
+                                    .filter(now -> !now.equals(first))
+                                    .isPresent());
+                }
+            }
+        }
+    }
+
+    @Test
     void brokerWithoutAClusterHearsAMemberThatMissesIt() throws Exception {
         try (MainChannel _ = open(A, ofA, UUID.randomUUID())) {
             assertTrue(PeerCalls.await(ofB, Security.OFF, Duration.ofSeconds(30)));
@@ -98,7 +129,7 @@ class FencingTest {
                         "test",
                         broker,
                         bind,
-                        Map.of(A, ofA, B, ofB),
+                        Map.of(A, ofA, B, broker.equals(B) ? bind : ofB),
                         Durability.SYNC,
                         settings,
                         Security.OFF,

@@ -37,6 +37,7 @@ import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.RaiseFeatureLevel;
+import io.gokafka.api.request.RecoverPartition;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
@@ -78,6 +79,7 @@ final class CallRules {
             DeleteOffsets.class,
             DrainBroker.class,
             ElectLeader.class,
+            RecoverPartition.class,
             EndOfTerm.class,
             EndTransaction.class,
             FetchOffsets.class,

@@ -154,6 +154,11 @@ public final class KafkaTransport implements Transport {
     }
 
     @Override
+    public void disconnectClients() {
+        connections.cutOff();
+    }
+
+    @Override
     public void close() {
         sweeper.interrupt();
         acceptors.forEach(Acceptor::close);

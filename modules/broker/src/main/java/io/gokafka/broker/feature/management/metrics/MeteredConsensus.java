@@ -75,6 +75,11 @@ record MeteredConsensus(Consensus consensus, Histogram syncs) implements Consens
     }
 
     @Override
+    public boolean isolate(boolean isIsolated) {
+        return consensus.isolate(isIsolated);
+    }
+
+    @Override
     public void close() {
         consensus.close();
     }

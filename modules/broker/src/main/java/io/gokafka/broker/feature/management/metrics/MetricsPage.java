@@ -84,6 +84,10 @@ public record MetricsPage(
         out.gauge("gokafka_disk_size_bytes", "The size of the disk of the data directory.")
                 .add(disk.total());
         out.gauge("gokafka_disk_free_bytes", "What is free on it.").add(disk.free());
+        out.gauge("gokafka_disk_stalled", "1 while the disk of the data directory does not answer.")
+                .add(usage.stalledDisks().contains(self) ? 1 : 0);
+        out.gauge("gokafka_disk_set_aside_bytes", "What this broker has set aside instead of deleting it.")
+                .add(disk.setAside());
         out.gauge("gokafka_disk_reserve_bytes", "Records are refused while less than this is free.")
                 .add(disk.reserve());
         out.counter("gokafka_elections_won_total", "How often this broker has become the leader of a partition.")

@@ -49,8 +49,12 @@ final class Attention {
                 each -> each.state().leader().isEmpty(),
                 "without a leader",
                 "Nothing can be read or written there until a majority of the replicas is up.");
+        readings.stalled().stream()
+                .sorted()
+                .forEach(broker -> found.add("The disk of broker " + broker
+                        + " is stalled. Check the volume; the broker returns by itself when its disk answers."));
         cluster.brokers().stream()
-                .filter(broker -> !broker.alive())
+                .filter(broker -> !broker.alive() && !readings.stalled().contains(broker.id()))
                 .forEach(broker ->
                         found.add("Broker " + broker.id() + " is down or cut off. Start it" + ifGone(broker.id())));
         partitions(

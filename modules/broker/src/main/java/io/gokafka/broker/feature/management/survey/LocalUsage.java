@@ -1,9 +1,12 @@
 package io.gokafka.broker.feature.management.survey;
 
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.BrokerReport;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.disk.DiskSpace;
+import io.gokafka.broker.disk.DiskStates;
 import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.hosting.HostedPartitions;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** This broker's own figures. Nothing is read from disk, and no sleeping partition is woken. Safe for use by several threads. */
@@ -29,6 +33,7 @@ public final class LocalUsage {
     private final HostedPartitions hosted;
     private final GroupUsage groups;
     private final DiskSpace space;
+    private final DiskStates disks;
     private final Supplier<Map<String, DescribeUsage.Traffic>> traffic;
     private final BrokerSecurity security;
     private final LostBrokersInService lost;
@@ -41,6 +46,7 @@ public final class LocalUsage {
             HostedPartitions hosted,
             GroupUsage groups,
             DiskSpace space,
+            DiskStates disks,
             Supplier<Map<String, DescribeUsage.Traffic>> traffic,
             BrokerSecurity security,
             LostBrokersInService lost,
@@ -52,6 +58,7 @@ public final class LocalUsage {
         this.hosted = hosted;
         this.groups = groups;
         this.space = space;
+        this.disks = disks;
         this.traffic = traffic;
         this.security = security;
         this.clock = clock;
@@ -64,7 +71,13 @@ public final class LocalUsage {
 
     /** The disk, as it was a second ago at most. */
     public DescribeUsage.Disk disk() {
-        return space.figures();
+        DescribeUsage.Disk disk = space.figures();
+        return new DescribeUsage.Disk(disk.total(), disk.free(), disk.reserve(), disks.setAsideBytes());
+    }
+
+    /** The brokers whose disks are stalled, as far as this broker knows. */
+    public Set<BrokerId> stalledDisks() {
+        return disks.with(BrokerReport.DiskState.STALLED);
     }
 
     /** All figures; waits up to a second for the coordinators of groups. */
@@ -95,7 +108,7 @@ public final class LocalUsage {
     }
 
     private List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(disks.warnings());
         DescribeUsage.Disk disk = disk();
         if (!space.isThere()) {
             warnings.add(

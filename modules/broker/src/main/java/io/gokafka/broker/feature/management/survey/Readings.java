@@ -6,6 +6,7 @@ import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a survey is made of.
@@ -15,19 +16,21 @@ import java.util.Map;
  * @param moves the partitions that are being moved
  * @param usage of the brokers that answered
  * @param queues the share groups of the brokers that answered
+ * @param stalled the brokers whose disks are stalled
  */
 record Readings(
         long time,
         Metadata.Result cluster,
         List<ListReassignments.Reassignment> moves,
         Map<BrokerId, DescribeUsage.Result> usage,
-        QueueSurvey queues) {
+        QueueSurvey queues,
+        Set<BrokerId> stalled) {
     /** Of a cluster without share groups. */
     Readings(
             long time,
             Metadata.Result cluster,
             List<ListReassignments.Reassignment> moves,
             Map<BrokerId, DescribeUsage.Result> usage) {
-        this(time, cluster, moves, usage, QueueSurvey.NONE);
+        this(time, cluster, moves, usage, QueueSurvey.NONE, Set.of());
     }
 }

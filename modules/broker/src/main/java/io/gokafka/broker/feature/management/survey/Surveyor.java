@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.management.survey;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.BrokerReport;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
@@ -139,7 +140,8 @@ public final class Surveyor {
                 cluster,
                 metadata.reassignments(new ListReassignments(Optional.empty())).reassignments(),
                 usage,
-                queues.await());
+                queues.await(),
+                from.cluster().disks().with(BrokerReport.DiskState.STALLED));
     }
 
     private Map<BrokerId, DescribeUsage.Result> askAll() throws InterruptedException {

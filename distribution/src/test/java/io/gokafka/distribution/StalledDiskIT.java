@@ -1,0 +1,136 @@
+package io.gokafka.distribution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.client.GokafkaClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Disks on which no write and no sync returns, while the processes and the network live on. */
+class StalledDiskIT {
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+    /** Less than the request timeout of Kafka's producer, with room for a busy machine. */
+    private static final int FAILOVER_SECONDS = 20;
+
+    private final Map<BrokerNode, Path> signs = new HashMap<>();
+
+    @TempDir
+    Path directory;
+
+    private TestCluster start(String... settings) throws Exception {
+        Path library = directory.resolve("stall.so");
+        String source = Image.home()
+                .resolve("../../../verification/harness/src/main/c/stall.c")
+                .toString();
+        assumeTrue(new ProcessBuilder("sh", "-c", "command -v cc").start().waitFor() == 0, "needs a C compiler");
+        assertEquals(
+                0,
+                new ProcessBuilder("cc", "-shared", "-fPIC", "-o", library.toString(), source)
+                        .start()
+                        .waitFor());
+        TestCluster cluster = new TestCluster(directory, settings);
+        for (int i = 0; i < 3; i++) {
+            BrokerNode node = cluster.add();
+            signs.put(node, node.stallsBy(library));
+        }
+        cluster.startAll();
+        return cluster;
+    }
+
+    @Test
+    @Tag("ci")
+    void leaderGivesWayAndReturns() throws Exception {
+        stallLeader();
+    }
+
+    @Test
+    @Tag("long")
+    void leaderGivesWayWithTheOtherPlugins() throws Exception {
+        stallLeader("storage=rocksdb", "consensus=jgroups-raft");
+    }
+
+    private void stallLeader(String... settings) throws Exception {
+        try (TestCluster cluster = start(settings);
+                GokafkaClient client = cluster.connect();
+                KafkaProducer<String, String> kafka = new KafkaProducer<>(
+                        Map.of("bootstrap.servers", cluster.node(0).kafka()),
+                        new StringSerializer(),
+                        new StringSerializer())) {
+            client.topics().create(ORDERS.topic(), 1, 3, Map.of());
+            kafka.send(new ProducerRecord<>(ORDERS.topic(), "before")).get();
+            cluster.nodes().forEach(cluster::awaitInSync);
+            BrokerNode leader = cluster.leader(ORDERS.topic(), 0);
+            Path sign = Files.createFile(Objects.requireNonNull(signs.get(leader)));
+            kafka.send(new ProducerRecord<>(ORDERS.topic(), "during")).get(FAILOVER_SECONDS, TimeUnit.SECONDS);
+            assertEquals(200, leader.status("/health/live"));
+            assertEquals(503, leader.status("/health/ready"));
+            Await.until(
+                    "status names the cause",
+                    TestCluster.PATIENCE,
+                    () -> cluster.run("status").contains("The disk of broker " + leader.id() + " is stalled"));
+
+            Files.delete(sign);
+            cluster.awaitInSync(leader);
+            Await.until(
+                    "leadership returns",
+                    TestCluster.PATIENCE,
+                    () -> cluster.leader(ORDERS.topic(), 0).equals(leader));
+            kafka.send(new ProducerRecord<>(ORDERS.topic(), "after")).get();
+            assertEquals(List.of("before", "during", "after"), Values.read(client, ORDERS, 3));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void disksThatAllStallCauseNoElection() throws Exception {
+        try (TestCluster cluster = start();
+                GokafkaClient client = cluster.connect()) {
+            client.topics().create(ORDERS.topic(), 1, 3, Map.of());
+            try (SteadyTraffic traffic = new SteadyTraffic(client, ORDERS, 100)) {
+                traffic.awaitMore(20);
+                long term = client.topics()
+                        .describe(ORDERS.topic())
+                        .partitions()
+                        .getFirst()
+                        .term();
+                for (Path sign : signs.values()) {
+                    Files.createFile(sign);
+                }
+                Await.until(
+                        "status names all disks",
+                        TestCluster.PATIENCE,
+                        () -> cluster.run("status")
+                                        .lines()
+                                        .filter(line -> line.contains("is stalled"))
+                                        .count()
+                                == 3);
+                for (Path sign : signs.values()) {
+                    Files.delete(sign);
+                }
+                cluster.nodes().forEach(cluster::awaitInSync);
+                traffic.awaitMore(20);
+                assertEquals(
+                        term,
+                        client.topics()
+                                .describe(ORDERS.topic())
+                                .partitions()
+                                .getFirst()
+                                .term());
+            }
+        }
+    }
+}

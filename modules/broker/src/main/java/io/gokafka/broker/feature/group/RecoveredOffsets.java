@@ -1,0 +1,113 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.consensus.ReplicaGroup;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.DescribeLeaders;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.peer.PartitionLeaders;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Takes a committed offset back to where its partition went on after a recovery. New records get the offsets of lost records, so a group that had
+ * read the lost records would skip the new ones.
+ *
+ * <p>Threading: safe for use by several threads. A partition that was never recovered costs one look at the metadata.
+ */
+final class RecoveredOffsets {
+    /** What a partition's leader has said when the metadata had this term. */
+    private record Known(long term, List<DescribeLeaders.Recovery> recoveries) {}
+
+    private final BrokerId self;
+    private final Supplier<ClusterImage> metadata;
+    private final PartitionLeaders leaders;
+    private final Map<PartitionKey, Known> known = new ConcurrentHashMap<>();
+
+    RecoveredOffsets(BrokerId self, Supplier<ClusterImage> metadata, PartitionLeaders leaders) {
+        this.self = self;
+        this.metadata = metadata;
+        this.leaders = leaders;
+    }
+
+    /** Does not block. Fails with {@code UNAVAILABLE} while the leader of a recovered partition has never answered. */
+    CompletableFuture<FetchOffsets.Result> correct(FetchOffsets.Result stored) {
+        ClusterImage image = metadata.get();
+        Map<PartitionKey, TopicPartition> recovered = new HashMap<>();
+        stored.offsets()
+                .forEach((name, offset) -> image.topic(name.topic())
+                        .map(topic -> new PartitionKey(topic.id(), name.partition()))
+                        .filter(key -> ReplicaGroup.wasLedAloneBetween(offset.term(), termOf(key, image)))
+                        .ifPresent(key -> recovered.put(key, name)));
+        if (recovered.isEmpty()) {
+            return CompletableFuture.completedFuture(stored);
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    learn(recovered.keySet(), image);
+                    Map<TopicPartition, CommittedOffset> offsets = new HashMap<>(stored.offsets());
+                    recovered.forEach((key, name) -> offsets.computeIfPresent(
+                            name,
+                            (_, offset) -> rewind(
+                                    offset,
+                                    current(key, image)
+                                            .orElseThrow(() -> new RequestException(
+                                                    ErrorCode.UNAVAILABLE,
+                                                    "the leader of the recovered partition " + name
+                                                            + " does not answer yet")))));
+                    return new FetchOffsets.Result(offsets, stored.unstable());
+                },
+                Thread::startVirtualThread);
+    }
+
+    /** Many clients commit no term, so the time of the commit decides. Pure. */
+    static CommittedOffset rewind(CommittedOffset committed, List<DescribeLeaders.Recovery> recoveries) {
+        return recoveries.stream()
+                .filter(recovery -> committed.offset() > recovery.offset()
+                        && committed.term() < recovery.term()
+                        && committed.commitTime() < recovery.time())
+                .findFirst()
+                .map(recovery ->
+                        new CommittedOffset(recovery.offset(), committed.metadata(), committed.commitTime(), -1))
+                .orElse(committed);
+    }
+
+    private void learn(Set<PartitionKey> partitions, ClusterImage image) {
+        List<PartitionKey> unknown =
+                partitions.stream().filter(key -> current(key, image).isEmpty()).toList();
+        if (unknown.isEmpty()) {
+            return;
+        }
+        try {
+            PartitionLeaders.Answers answers = leaders.ask(unknown, self, false);
+            known.keySet().retainAll(metadata.get().leaders().keySet());
+            answers.leaders()
+                    .forEach((key, leader) -> known.put(key, new Known(termOf(key, image), leader.recoveries())));
+            answers.ofEarlierVersions().forEach(key -> known.put(key, new Known(termOf(key, image), List.of())));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Optional<List<DescribeLeaders.Recovery>> current(PartitionKey key, ClusterImage image) {
+        return Optional.ofNullable(known.get(key))
+                .filter(told -> !ReplicaGroup.wasLedAloneBetween(told.term(), termOf(key, image)))
+                .map(Known::recoveries);
+    }
+
+    private static long termOf(PartitionKey key, ClusterImage image) {
+        ClusterImage.Leader leader = image.leaders().get(key);
+        return leader == null ? 0 : leader.term();
+    }
+}

@@ -1,0 +1,107 @@
+package io.gokafka.broker.hosting;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.consensus.GroupStatus;
+import io.gokafka.api.request.BrokerReport.DiskState;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.disk.DiskStates;
+import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.peer.PartitionLeaders;
+import java.lang.System.Logger.Level;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Keeps leadership off full disks, and lets the followers on this broker's full disk free what their leaders delete.
+ *
+ * <p>Threading: one worker calls {@link #pass}.
+ */
+public final class FullDisks {
+    private static final System.Logger LOG = System.getLogger(FullDisks.class.getName());
+
+    private final BrokerId self;
+    private final DiskStates disks;
+    private final Consensus consensus;
+    private final Supplier<List<Replica>> replicas;
+    private final HostedPartitions hosted;
+    private final PartitionLeaders leaders;
+    private Set<BrokerId> full = Set.of();
+
+    /**
+     * Makes it.
+     *
+     * @param replicas those of the partitions, and that of the metadata
+     */
+    public FullDisks(
+            BrokerId self,
+            DiskStates disks,
+            Consensus consensus,
+            Supplier<List<Replica>> replicas,
+            HostedPartitions hosted,
+            PartitionLeaders leaders) {
+        this.self = self;
+        this.disks = disks;
+        this.consensus = consensus;
+        this.replicas = replicas;
+        this.hosted = hosted;
+        this.leaders = leaders;
+    }
+
+    /** Looks at no replica while no disk is full. What fails is tried again in the next pass. */
+    public void pass() throws InterruptedException {
+        Set<BrokerId> now = disks.with(DiskState.FULL);
+        if (now.isEmpty() && full.isEmpty()) {
+            return;
+        }
+        full = now;
+        replicas.get().forEach(replica -> replica.avoidLeaders(now));
+        if (now.contains(self)) {
+            handOver();
+            freeDeleted();
+        }
+    }
+
+    private void handOver() {
+        Set<BrokerId> withRoom = new HashSet<>(consensus.reachable());
+        withRoom.removeAll(full);
+        for (Replica replica : replicas.get()) {
+            replica.status()
+                    .filter(GroupStatus::isLeader)
+                    .flatMap(status -> successor(status, withRoom))
+                    .ifPresent(successor -> {
+                        var _ = replica.transferLeadership(successor);
+                    });
+        }
+    }
+
+    /** The voter with room that has the most of the log. None without a majority with room, because no leader could commit records then. Pure. */
+    static Optional<BrokerId> successor(GroupStatus status, Set<BrokerId> withRoom) {
+        List<BrokerId> able =
+                status.voters().stream().filter(withRoom::contains).toList();
+        return able.size() > status.voters().size() / 2
+                ? able.stream()
+                        .max(Comparator.comparingLong(
+                                voter -> status.matchIndex().getOrDefault(voter, 0L)))
+                : Optional.empty();
+    }
+
+    private void freeDeleted() throws InterruptedException {
+        leaders.ask(hosted.keys(), self, false).leaders().forEach((key, leader) -> {
+            try {
+                if (hosted.find(key).orElse(null) instanceof Partition partition
+                        && !partition.replica().isLeader()) {
+                    partition.freeBelow(leader.deletableBelow());
+                }
+            } catch (ConsensusException | StorageException | IllegalStateException e) {
+                LOG.log(Level.DEBUG, "{0} frees nothing yet: {1}", key, e.getMessage());
+            }
+        });
+    }
+}

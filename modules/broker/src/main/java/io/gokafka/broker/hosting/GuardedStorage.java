@@ -1,0 +1,126 @@
+package io.gokafka.broker.hosting;
+
+import io.gokafka.api.LogId;
+import io.gokafka.api.storage.BegunSync;
+import io.gokafka.api.storage.ForwardingPartitionLog;
+import io.gokafka.api.storage.LogBounds;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Storage;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.Vote;
+import io.gokafka.api.storage.VoteStore;
+import io.gokafka.api.storage.support.SimpleReplicaStore;
+import io.gokafka.broker.disk.SlowWrites;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The storage as consensus gets it, whichever plugins those are. No log loses records before they are set aside ({@link CutRecords}), and a slow
+ * disk holds only some threads ({@link SlowWrites}).
+ */
+public record GuardedStorage(Storage storage, CutRecords cut, SlowWrites writes) implements Storage {
+    @Override
+    public ReplicaStore open(LogId id, LogConfig config) {
+        ReplicaStore store = storage.open(id, config);
+        return new SimpleReplicaStore(
+                guard(id, store.log()), guard(store.votes()), store.snapshots(), store::close, () -> {});
+    }
+
+    private PartitionLog guard(LogId id, PartitionLog log) {
+        return new ForwardingPartitionLog(log) {
+            @Override
+            public LogBounds append(long firstIndex, List<ByteBuffer> batches) {
+                return writes.run(() -> log.append(firstIndex, batches));
+            }
+
+            @Override
+            public Optional<BegunSync> beginSharedSync() {
+                return log.beginSharedSync();
+            }
+
+            @Override
+            public void truncateSuffix(long fromIndex) {
+                cut.keep(id, log, fromIndex);
+                log.truncateSuffix(fromIndex);
+            }
+
+            /** The leader has deleted what stands before its first index. */
+            @Override
+            public void reset(long firstIndex, long startOffset, long previousTerm) {
+                cut.keep(id, log, Math.max(firstIndex, log.bounds().firstIndex()));
+                log.reset(firstIndex, startOffset, previousTerm);
+            }
+        };
+    }
+
+    private VoteStore guard(VoteStore votes) {
+        return new VoteStore() {
+            @Override
+            public Vote load() {
+                return votes.load();
+            }
+
+            @Override
+            public void store(Vote vote) {
+                writes.run(() -> {
+                    votes.store(vote);
+                    return vote;
+                });
+            }
+        };
+    }
+
+    /** Sets the newest records of a closed log aside. */
+    public void keepEnd(LogId id) {
+        try (ReplicaStore store = storage.open(id, LogConfig.DEFAULT)) {
+            cut.keepEnd(id, store.log());
+        }
+    }
+
+    @Override
+    public Set<LogId> list() {
+        return storage.list();
+    }
+
+    @Override
+    public void delete(LogId id) {
+        storage.delete(id);
+    }
+
+    @Override
+    public Optional<Path> setAside(LogId id) {
+        return storage.setAside(id);
+    }
+
+    @Override
+    public Map<LogId, Path> keptAside() {
+        return storage.keptAside();
+    }
+
+    @Override
+    public void discardAside(LogId id) {
+        storage.discardAside(id);
+    }
+
+    @Override
+    public void onFailure(Consumer<StorageException> listener) {
+        storage.onFailure(listener);
+    }
+
+    @Override
+    public boolean canCompact() {
+        return storage.canCompact();
+    }
+
+    @Override
+    public void close() {
+        storage.close();
+    }
+}

@@ -1,0 +1,77 @@
+package io.gokafka.broker.hosting;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeLeaders;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.peer.PartitionLeaders;
+import io.gokafka.broker.thread.Worker;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Asks the leaders whether their partitions still need the replicas that were moved away from this broker. The replica's own log may not tell: a
+ * replica on a full disk never gets the entry that lets it go.
+ *
+ * <p>Threading: safe for use by several threads. One worker asks.
+ */
+final class Releases implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    private final BrokerId self;
+    private final PartitionLeaders leaders;
+    private final Consumer<PartitionKey> onRelease;
+    private final Set<PartitionKey> leaving = ConcurrentHashMap.newKeySet();
+    private final Set<PartitionKey> released = ConcurrentHashMap.newKeySet();
+    private final Worker worker;
+
+    Releases(BrokerId self, PartitionLeaders leaders, Consumer<PartitionKey> onRelease) {
+        this.self = self;
+        this.leaders = leaders;
+        this.onRelease = onRelease;
+        worker = Worker.start("releases", INTERVAL, this::pass);
+    }
+
+    /** Whether a replica may be closed. Never waits: the leader is asked from now on, until {@link #forget}. */
+    boolean isReleased(PartitionKey key) {
+        leaving.add(key);
+        return released.remove(key);
+    }
+
+    void forget(PartitionKey key) {
+        leaving.remove(key);
+        released.remove(key);
+    }
+
+    /**
+     * Whether the log of a replica that is closed may be deleted. Until the replica was closed, a move back could make it a voter again. Blocks.
+     *
+     * @param wasCut what {@link GroupTies#areCut} said; that decides where the leader is of an earlier version
+     */
+    boolean isConfirmed(PartitionKey key, boolean wasCut) {
+        try {
+            PartitionLeaders.Answers answers = leaders.ask(List.of(key), self, true);
+            DescribeLeaders.Leader leader = answers.leaders().get(key);
+            return leader == null ? wasCut && answers.ofEarlierVersions().contains(key) : !leader.needsReplica();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void pass() throws InterruptedException {
+        leaders.ask(List.copyOf(leaving), self, false).leaders().forEach((key, leader) -> {
+            if (!leader.needsReplica() && leaving.contains(key)) {
+                released.add(key);
+                onRelease.accept(key);
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

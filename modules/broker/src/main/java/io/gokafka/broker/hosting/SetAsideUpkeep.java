@@ -1,0 +1,99 @@
+package io.gokafka.broker.hosting;
+
+import io.gokafka.api.LogId;
+import io.gokafka.broker.disk.DiskSpace;
+import io.gokafka.broker.disk.DiskStates;
+import io.gokafka.broker.offline.LogName;
+import io.gokafka.broker.offline.SetAsideFolder;
+import io.gokafka.broker.offline.SetAsideFolder.Item;
+import io.gokafka.broker.offline.SetAsideFolder.Kind;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps the {@link SetAsideFolder} within its bounds, notes orphans there, and tells {@code status} of both. Only an operator deletes orphans and
+ * whole directories.
+ *
+ * <p>Threading: one worker calls {@link #pass}.
+ *
+ * @param maxBytes the setting {@code set-aside-bytes}
+ */
+public record SetAsideUpkeep(
+        SetAsideFolder folder,
+        PartitionHost host,
+        DiskStates disks,
+        DiskSpace space,
+        long maxBytes,
+        InstantSource clock) {
+    /** Between two passes. */
+    public static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private static final System.Logger LOG = System.getLogger(SetAsideUpkeep.class.getName());
+    private static final Duration MAX_AGE = Duration.ofDays(7);
+    private static final int MAX_FILES = 10_000;
+    private static final int DISK_PART = 20;
+
+    /**
+     * Looks once.
+     *
+     * @param isCurrent whether the metadata has all that happened before this broker's start
+     */
+    public void pass(boolean isCurrent) {
+        // Cut records need no new space, so only a full disk lowers the bound.
+        long bound =
+                space.isThere() ? maxBytes : Math.min(maxBytes, space.figures().total() / DISK_PART);
+        for (Item item : beyondBounds(folder.list(), bound, clock.instant())) {
+            folder.delete(item);
+            LOG.log(
+                    Level.INFO,
+                    "deleted {0}: set-aside records are kept for {1} days, within set-aside-bytes",
+                    item.path(),
+                    MAX_AGE.toDays());
+        }
+        if (isCurrent) {
+            keepOrphans();
+        }
+        List<Item> items = folder.list();
+        disks.setAsideBytes(items.stream().mapToLong(Item::bytes).sum());
+    }
+
+    private void keepOrphans() {
+        List<LogId> orphans = new ArrayList<>(host.deleteOrphans());
+        List<LogId> discarded = folder.noteOrphans(orphans, clock.instant());
+        discarded.forEach(host::deleteOrphan);
+        orphans.removeAll(discarded);
+        Optional<String> warning = orphans.stream()
+                .findFirst()
+                .map(first -> "It keeps " + LogName.of(first).shortName()
+                        + (orphans.size() > 1 ? " and " + (orphans.size() - 1) + " more logs" : "")
+                        + ", whose topic the metadata knows neither as present nor as deleted. That may be the last copy:"
+                        + " run 'gokafka storage set-aside DIR' on that broker.");
+        warning.filter(text -> !disks.warnings().contains(text))
+                .ifPresent(text -> LOG.log(Level.WARNING, "this broker has orphans. {0}", text));
+        disks.warn("orphans", warning);
+    }
+
+    /** The oldest cut records, as far as they are too old, too large or too many. Pure. */
+    static List<Item> beyondBounds(List<Item> oldestFirst, long maxBytes, Instant now) {
+        List<Item> beyond = new ArrayList<>();
+        long bytes = 0;
+        int files = 0;
+        for (Item item : oldestFirst.reversed()) {
+            if (item.kind() == Kind.RECORDS) {
+                bytes += item.bytes();
+                files++;
+                if ((bytes > maxBytes && files > 1)
+                        || files > MAX_FILES
+                        || item.time().isBefore(now.minus(MAX_AGE))) {
+                    beyond.add(item);
+                }
+            }
+        }
+        return beyond;
+    }
+}

@@ -1,0 +1,201 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.BrokerReport.Stage;
+import io.gokafka.broker.config.BrokerConfig;
+import io.gokafka.broker.datadir.DataDirectory;
+import io.gokafka.broker.datadir.RecoveryFile;
+import io.gokafka.broker.identity.AdmissionRules;
+import io.gokafka.broker.identity.Applicant.Address;
+import io.gokafka.broker.identity.Applicant.Answer;
+import io.gokafka.broker.identity.Applicant.Member;
+import io.gokafka.broker.identity.DiskProgress;
+import io.gokafka.broker.identity.Objection;
+import io.gokafka.broker.identity.Objection.Kind;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Gathers what {@link AdmissionRules} needs to judge this process, and ends a process that is refused. The process is judged before it opens its
+ * storage, before it serves clients, and by each later answer of another broker.
+ *
+ * <p>Threading: {@link #await} is for the thread that starts the broker. The other methods are for any thread.
+ */
+final class Admission {
+    private static final System.Logger LOG = System.getLogger(Admission.class.getName());
+    private static final Duration PAUSE = Duration.ofMillis(300);
+
+    private final DataDirectory directory;
+    private final BrokerConfig config;
+    private final OwnProcess own;
+    private final MemberCalls calls;
+    private final PeerAnswers answers;
+    private final RunningBroker running;
+    private final AtomicBoolean isRefused = new AtomicBoolean();
+
+    Admission(
+            DataDirectory directory,
+            BrokerConfig config,
+            MemberCalls calls,
+            PeerAnswers answers,
+            RunningBroker running) {
+        this.directory = directory;
+        this.config = config;
+        this.own = calls.own();
+        this.calls = calls;
+        this.answers = answers;
+        this.running = running;
+    }
+
+    /**
+     * Repeats what an earlier start has stored: a refusal, or an unfinished recovery.
+     *
+     * @throws ConfigException that says what to do
+     */
+    static void checkStored(Path path) {
+        if (RecoveryFile.UNFINISHED.read(path).isPresent()) {
+            throw new ConfigException("the recovery of this broker was interrupted: complete it by"
+                    + " 'gokafka storage recover " + path + " --accept-loss', then start the broker");
+        }
+        RecoveryFile.FENCED
+                .read(path)
+                .or(() -> RecoveryFile.SECOND_CLUSTER.read(path))
+                .ifPresent(why -> {
+                    throw new ConfigException(why.strip());
+                });
+    }
+
+    MemberCalls calls() {
+        return calls;
+    }
+
+    /**
+     * Returns when the process may open its storage and replicate.
+     *
+     * @throws ConfigException when the process is refused
+     */
+    void await() throws InterruptedException {
+        long outageSeenAt = System.nanoTime() - AdmissionRules.ABSENCE.toNanos();
+        String told = "";
+        while (true) {
+            List<Answer> heard = askMembers();
+            if (!AdmissionRules.isClusterFound(own.identity().clusterId(), heard)) {
+                outageSeenAt = System.nanoTime();
+            }
+            Objection objection = decide(heard, System.nanoTime() - outageSeenAt < AdmissionRules.ABSENCE.toNanos())
+                    .orElse(null);
+            if (objection == null) {
+                own.reach(Stage.ADMITTED);
+                return;
+            }
+            if (objection.isFinal()) {
+                LOG.log(Level.WARNING, "this process is not admitted, and has not opened its storage");
+                throw refusal(objection);
+            }
+            LOG.log(
+                    told.equals(objection.message()) ? Level.DEBUG : Level.WARNING,
+                    "waiting for the cluster: {0}",
+                    objection.message());
+            told = objection.message();
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    /** Asks the members once more, before the first client is served. False when the broker stops. */
+    boolean allowsService(Map<BrokerId, HostPort> members) {
+        own.progress().members(members);
+        try {
+            judge(askMembers());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        if (!isRefused.get()) {
+            own.reach(Stage.SERVING);
+        }
+        return !isRefused.get();
+    }
+
+    /** Stops the broker if these answers, or the broker's own knowledge, refuse the process. */
+    void judge(List<Answer> heard) {
+        decide(heard, false)
+                .filter(objection -> objection.isFinal() && !isRefused.getAndSet(true))
+                .ifPresent(objection -> running.refuse(refusal(objection)));
+    }
+
+    /** The copy of a cluster's only broker knows nobody whom it could disturb. */
+    private List<Answer> askMembers() throws InterruptedException {
+        if (isAlone()) {
+            return List.of();
+        }
+        List<HostPort> addresses = new ArrayList<>(own.progress().addresses().values());
+        if (addresses.size() < own.identity().peers().size()
+                || (own.stage() == Stage.STARTING && address(false) != Address.SAME)) {
+            addresses.addAll(config.joinAddresses());
+        }
+        return calls.askAll(addresses);
+    }
+
+    private boolean isAlone() {
+        return own.identity().peers().size() < 2 && own.progress().addresses().size() < 2;
+    }
+
+    private Optional<Objection> decide(List<Answer> heard, boolean isAfterOutage) {
+        DiskProgress progress = own.progress();
+        return AdmissionRules.decide(new Member(
+                own.identity().clusterId(),
+                config.id(),
+                directory.path().toAbsolutePath().normalize().toString(),
+                progress.history(),
+                progress.process(),
+                own.stage(),
+                address(isAfterOutage),
+                answers.fenced(),
+                progress.addresses(),
+                progress.createdAt(),
+                System.currentTimeMillis(),
+                heard));
+    }
+
+    private Address address(boolean isAfterOutage) {
+        if (isAlone()
+                || config.listeners()
+                        .raftAdvertised()
+                        .equals(own.identity().peers().get(config.id()))) {
+            return Address.SAME;
+        }
+        if (!config.raftPeers().isEmpty()) {
+            return Address.NEW_WITH_PEERS;
+        }
+        return isAfterOutage ? Address.NEW_AFTER_OUTAGE : Address.NEW;
+    }
+
+    /** Stores the refusals without which the next start could serve clients while the other cluster is down. */
+    private ConfigException refusal(Objection objection) {
+        String message = objection.message();
+        if (objection.kind() == Kind.SECOND_CLUSTER) {
+            message += ". To keep the new cluster, stop the older cluster, and delete "
+                    + RecoveryFile.SECOND_CLUSTER.in(directory.path());
+            store(RecoveryFile.SECOND_CLUSTER, message);
+        } else if (objection.kind() == Kind.RECOVERED) {
+            store(RecoveryFile.FENCED, message);
+        }
+        return new ConfigException(message);
+    }
+
+    private void store(RecoveryFile file, String message) {
+        try {
+            file.write(directory.path(), message + "\n");
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "the next start may not know of this refusal: {0}", e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.BrokerReport;
+import io.gokafka.api.request.BrokerReport.DiskMark;
+import io.gokafka.api.request.BrokerReport.DiskState;
+import io.gokafka.api.request.BrokerReport.Stage;
+import io.gokafka.api.request.ContactBroker;
+import io.gokafka.api.request.DescribeFounding;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.identity.Applicant.Answer;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** Calls other brokers by their addresses ({@link ContactBroker}). Safe for use by several threads; blocks. */
+record MemberCalls(OwnProcess own, ClientTransport connections) {
+    private static final System.Logger LOG = System.getLogger(MemberCalls.class.getName());
+
+    /** The first call of a young JVM on a busy machine takes seconds. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Once a broker has answered, a silent broker is most likely down. */
+    private static final Duration AFTER_FIRST_ANSWER = Duration.ofSeconds(1);
+
+    private static final UUID UNKNOWN_PROCESS = new UUID(0, 0);
+
+    /** Asks all addresses at the same time, and invites nobody. Brokers that are down, silent or without a cluster are missing in the result. */
+    List<Answer> askAll(Collection<HostPort> addresses) throws InterruptedException {
+        LinkedBlockingQueue<Optional<Answer>> arriving = new LinkedBlockingQueue<>();
+        List<HostPort> distinct = addresses.stream()
+                .distinct()
+                .sorted(Comparator.comparing(HostPort::toString))
+                .toList();
+        distinct.forEach(address -> Thread.ofVirtual()
+                .name("contact-" + address)
+                .start(() -> arriving.add(call(address, own.identity().broker(), List.of()))));
+        List<Answer> answers = new ArrayList<>();
+        for (int left = distinct.size(); left > 0; left--) {
+            Optional<Answer> answer =
+                    arriving.poll((answers.isEmpty() ? TIMEOUT : AFTER_FIRST_ANSWER).toNanos(), TimeUnit.NANOSECONDS);
+            if (answer == null) {
+                break;
+            }
+            answer.ifPresent(answers::add);
+        }
+        return answers;
+    }
+
+    /**
+     * Calls one address. Empty also when this very process answers.
+     *
+     * @param invited an empty broker with this name joins the cluster; this broker's own name invites nobody
+     */
+    Optional<Answer> call(HostPort address, BrokerId invited, List<HostPort> joinAddresses) {
+        // Read before the call: the answer to another call may bring a later mark meanwhile.
+        Map<BrokerId, DiskMark> seen = own.progress().seen();
+        Optional<DiskMark> atAddress = own.progress().memberAt(address).map(seen::get);
+        ContactBroker request = new ContactBroker(
+                own.identity().clusterId(),
+                invited,
+                joinAddresses,
+                Optional.of(own.identity().broker()),
+                atAddress);
+        try {
+            ContactBroker.Result result = ClusterJoin.submit(connections, address, request, TIMEOUT);
+            if (result.clusterId().isEmpty()) {
+                return Optional.empty();
+            }
+            BrokerReport report = result.report().isPresent() ? result.report().get() : ofEarlierVersion(address);
+            Optional<DiskMark> before = result.report().map(told -> seen.get(told.id()));
+            return report.process().equals(own.progress().process())
+                    ? Optional.empty()
+                    : Optional.of(new Answer(address, result.clusterId().get(), result.fenced(), report, before));
+        } catch (RequestException | InterruptedException e) {
+            LOG.log(Level.TRACE, "{0} does not answer: {1}", address, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private BrokerReport ofEarlierVersion(HostPort address) throws InterruptedException {
+        DescribeFounding.Founder broker = ClusterJoin.submit(connections, address, new DescribeFounding(), TIMEOUT)
+                .broker();
+        return new BrokerReport(
+                broker.id(),
+                broker.directory(),
+                UNKNOWN_PROCESS,
+                Stage.ADMITTED,
+                false,
+                DiskState.WELL,
+                List.of(),
+                0,
+                Optional.empty(),
+                false,
+                Map.of());
+    }
+}

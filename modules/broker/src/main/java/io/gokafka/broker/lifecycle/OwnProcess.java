@@ -1,0 +1,120 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.request.BrokerReport;
+import io.gokafka.api.request.BrokerReport.DiskState;
+import io.gokafka.api.request.BrokerReport.Stage;
+import io.gokafka.api.request.ContactBroker;
+import io.gokafka.broker.datadir.ClusterGeneration;
+import io.gokafka.broker.datadir.Identity;
+import io.gokafka.broker.disk.DiskStates;
+import io.gokafka.broker.identity.AdmissionRules;
+import io.gokafka.broker.identity.DiskProgress;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import java.lang.System.Logger.Level;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * What this process knows of itself as a member of a cluster, and tells other brokers.
+ *
+ * <p>Threading: safe for use by several threads; never waits.
+ */
+final class OwnProcess {
+    private static final System.Logger LOG = System.getLogger(OwnProcess.class.getName());
+
+    private record Kernel(ClusterMetadata metadata, Consensus consensus, DiskStates disks) {}
+
+    private final Identity identity;
+    private final DiskProgress progress;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private volatile Stage stage = Stage.STARTING;
+    private volatile Optional<Kernel> kernel = Optional.empty();
+
+    OwnProcess(Identity identity, DiskProgress progress) {
+        this.identity = identity;
+        this.progress = progress;
+    }
+
+    /** As it was at the start. */
+    Identity identity() {
+        return identity;
+    }
+
+    DiskProgress progress() {
+        return progress;
+    }
+
+    Stage stage() {
+        return stage;
+    }
+
+    void reach(Stage next) {
+        stage = next;
+    }
+
+    void wire(ClusterMetadata metadata, Consensus consensus, DiskStates disks) {
+        kernel = Optional.of(new Kernel(metadata, consensus, disks));
+    }
+
+    /** An image whose addresses may be called. The metadata of a fork begins with the addresses of the original cluster. */
+    Supplier<ClusterImage> callable(ClusterMetadata metadata) {
+        if (!ClusterGeneration.of(identity.clusterId()).isFork()) {
+            return metadata::image;
+        }
+        return () -> {
+            ClusterImage image = metadata.image();
+            return image.brokers().stream()
+                            .anyMatch(member -> member.directory().equals(identity.directory()))
+                    ? image
+                    : ClusterImage.EMPTY;
+        };
+    }
+
+    /** Whether a call says that this disk went back in time, or that this young cluster is a second one. */
+    boolean isChallengedBy(ContactBroker call) {
+        if (call.joinAddresses().isEmpty() || !call.id().equals(identity.broker())) {
+            return false;
+        }
+        return call.clusterId().equals(identity.clusterId())
+                ? call.seen().filter(progress.history()::lacks).isPresent()
+                : AdmissionRules.isYoung(progress.createdAt(), System.currentTimeMillis());
+    }
+
+    BrokerReport report(ContactBroker call) {
+        boolean isOfMember = call.clusterId().equals(identity.clusterId());
+        Optional<BrokerId> caller = call.caller().filter(_ -> isOfMember);
+        if (stage == Stage.SERVING
+                && call.seen().filter(progress.history()::lacks).isPresent()) {
+            caller.ifPresent(this::warnOfLoss);
+        }
+        return new BrokerReport(
+                identity.broker(),
+                identity.directory(),
+                progress.process(),
+                stage,
+                kernel.flatMap(parts -> parts.metadata.leader()).isPresent(),
+                kernel.map(parts -> parts.disks.of(identity.broker())).orElse(DiskState.WELL),
+                progress.history().marks(),
+                progress.createdAt(),
+                caller.flatMap(progress::seenOf),
+                kernel.flatMap(parts -> caller.filter(parts.consensus.reachable()::contains))
+                        .isPresent(),
+                isOfMember ? Map.of() : progress.addresses());
+    }
+
+    /** The caller is not admitted, and so cannot tell {@code status} itself. */
+    private void warnOfLoss(BrokerId caller) {
+        if (!hasWarned.getAndSet(true)) {
+            String warning =
+                    "Its disk went back in time, so acknowledged records may be missing. The data directory of broker "
+                            + caller + " may have the last copy; 'gokafka storage dump' reads that directory.";
+            LOG.log(Level.WARNING, "broker {0}: {1}", identity.broker(), warning);
+            kernel.ifPresent(parts -> parts.disks.warn("old disk", Optional.of(warning)));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.request.BrokerReport.DiskState;
+import io.gokafka.api.request.BrokerReport.Stage;
+import io.gokafka.api.transport.Transport;
+import io.gokafka.broker.disk.DiskStates;
+import io.gokafka.broker.identity.Applicant;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.thread.Worker;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Takes this broker out of service while its disk is stalled, so that the other brokers elect new leaders and clients turn to those. A transfer of
+ * leadership would not do, because a transfer needs the disk. The broker stays while most other disks are not well: elections would help nobody.
+ *
+ * <p>Threading: one worker decides; {@link #onState} is for the disk's watch.
+ */
+final class StalledDisk implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(StalledDisk.class.getName());
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final KernelServices kernel;
+    private final Consensus consensus;
+    private final MemberCalls calls;
+    private final List<Transport> transports;
+    private final StatusView status;
+    private final Worker worker;
+    private boolean isAside;
+
+    StalledDisk(
+            KernelServices kernel,
+            Consensus consensus,
+            MemberCalls calls,
+            List<Transport> transports,
+            StatusView status) {
+        this.kernel = kernel;
+        this.consensus = consensus;
+        this.calls = calls;
+        this.transports = transports;
+        this.status = status;
+        worker = Worker.start("stalled-disk", INTERVAL, this::pass);
+    }
+
+    /** Takes what the disk's probe has found. */
+    void onState(DiskState probed) {
+        DiskStates disks = kernel.directory().disks();
+        DiskState state = probed == DiskState.STALLED || kernel.space().isThere() ? probed : DiskState.FULL;
+        if (disks.of(kernel.self()) != state) {
+            disks.set(kernel.self(), state);
+            worker.wake();
+        }
+    }
+
+    private void pass() throws InterruptedException {
+        boolean givesWay = kernel.directory().disks().of(kernel.self()) == DiskState.STALLED && canOthersGoOn();
+        if (givesWay && !isAside && consensus.isolate(true)) {
+            isAside = true;
+            kernel.router().suspend("the disk of this broker is stalled; ask another broker");
+            status.suspend(Optional.of("the disk is stalled, so the other brokers have taken over"));
+            transports.forEach(Transport::disconnectClients);
+            // Last, because the log may be on the same disk.
+            LOG.log(
+                    Level.WARNING,
+                    "the disk is stalled: this broker leaves its partitions to the other brokers until the disk answers");
+        } else if (!givesWay && isAside) {
+            isAside = false;
+            consensus.isolate(false);
+            kernel.router().resume();
+            status.suspend(Optional.empty());
+            LOG.log(Level.INFO, "this broker takes part again after its stalled disk");
+        }
+    }
+
+    /** Taking over is work for the other disks, so their slowness does not call this broker back. */
+    private boolean canOthersGoOn() throws InterruptedException {
+        Map<BrokerId, HostPort> members = calls.own().progress().addresses();
+        long able = calls.askAll(members.values()).stream()
+                .filter(answer -> answer.clusterId().equals(kernel.directory().clusterId()))
+                .map(Applicant.Answer::report)
+                .filter(report -> report.stage() != Stage.STARTING)
+                .filter(report -> isAside ? report.disk() != DiskState.STALLED : report.disk() == DiskState.WELL)
+                .count();
+        return able > members.size() / 2;
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

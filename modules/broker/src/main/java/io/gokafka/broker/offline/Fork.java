@@ -1,0 +1,74 @@
+package io.gokafka.broker.offline;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.broker.datadir.ClusterGeneration;
+import io.gokafka.broker.datadir.Identity;
+import io.gokafka.broker.datadir.ProgressFile;
+import io.gokafka.broker.datadir.RecoveryFile;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Makes the copy of a data directory a member of a new cluster, which shares no id, address or secret with the original cluster. Each copy gets the
+ * same new id from the same name, so the copies need not meet. The logs are not touched.
+ */
+public final class Fork {
+    private Fork() {}
+
+    /**
+     * Changes the directory by one atomic step, which is durable when it returns. A repetition with the same name only replaces the addresses.
+     *
+     * @param name the same for all copies; letters, digits, dots, dashes and underscores
+     * @param peers the raft addresses of the copies. May be empty for a cluster of one broker
+     * @throws ConfigException when the name or the addresses are wrong; nothing is changed then
+     */
+    public static void apply(StoppedBroker copy, String name, Map<BrokerId, HostPort> peers) {
+        Identity old = copy.identity();
+        check(old, name, peers);
+        boolean isDone = RecoveryFile.FORK
+                .read(copy.path())
+                .filter((old.clusterId() + " " + name)::equals)
+                .isPresent();
+        String id = isDone ? old.clusterId() : ClusterGeneration.forkOf(old.clusterId(), name);
+        UUID directory = isDone ? old.directory() : ClusterGeneration.directoryInFork(id, old.directory());
+        if (!isDone
+                && ClusterGeneration.of(old.clusterId()).isFork()
+                && new ProgressFile(copy.path(), old.clusterId()).read().isEmpty()) {
+            throw new ConfigException(copy.path()
+                    + " is in a fork with another name, and has not run yet: use that name, or take a new copy");
+        }
+        RecoveryFile.FORK.write(copy.path(), id + " " + name);
+        copy.store(new Identity(
+                id,
+                old.broker(),
+                directory,
+                old.storage(),
+                old.storageFolder(),
+                old.metadataVoters(),
+                peers,
+                old.begun()));
+        Stream.of(RecoveryFile.FENCED, RecoveryFile.SECOND_CLUSTER, RecoveryFile.LOST_BROKERS)
+                .forEach(file -> file.delete(copy.path()));
+    }
+
+    private static void check(Identity old, String name, Map<BrokerId, HostPort> peers) {
+        if (!name.matches("[A-Za-z0-9._-]{1,64}")) {
+            throw new ConfigException("the name of a fork has 1 to 64 letters, digits, dots, dashes or underscores");
+        }
+        Set<BrokerId> members = new TreeSet<>(old.peers().keySet());
+        members.add(old.broker());
+        if (!peers.keySet().equals(members) && !(peers.isEmpty() && members.size() == 1)) {
+            throw new ConfigException(
+                    "--raft-peers must name the raft address that each copy will have, and no other broker: "
+                            + members.stream()
+                                    .map(member -> member + "@HOST:PORT")
+                                    .collect(Collectors.joining(",")));
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.gokafka.broker.offline;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.storage.StorageContext;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.StorageInspection;
+import io.gokafka.api.storage.StorageProvider;
+import java.lang.System.Logger.Level;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The members' addresses by the metadata of a storage that is not open. */
+public final class StoredAddresses {
+    private static final System.Logger LOG = System.getLogger(StoredAddresses.class.getName());
+
+    private StoredAddresses() {}
+
+    /** The addresses of one transport. Changes nothing. Empty when the storage cannot be inspected. */
+    public static Map<BrokerId, HostPort> read(StorageProvider provider, StorageContext context, String transport) {
+        try (StorageInspection storage = provider.inspect(context).orElse(null)) {
+            return storage == null
+                    ? Map.of()
+                    : StoredMetadata.read(storage).state().view().brokers().stream()
+                            .filter(member -> member.endpoints().containsKey(transport))
+                            .collect(Collectors.toMap(
+                                    member -> member.id(),
+                                    member -> member.endpoints().get(transport)));
+        } catch (StorageException e) {
+            LOG.log(Level.DEBUG, "the stored metadata cannot be read: {0}", e.getMessage());
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.gokafka.broker.request;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ReplicaGroup;
+import io.gokafka.api.request.DescribeLeaders;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.storage.EntryRun;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.TermStart;
+import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.partition.Replica;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Tells other brokers what this broker knows as the leader of partitions. Safe for use by several threads. */
+record DescribeLeadersHandler(ClusterMetadata metadata, HostedPartitions hosted)
+        implements BlockingHandler<DescribeLeaders, DescribeLeaders.Result> {
+    private static final System.Logger LOG = System.getLogger(DescribeLeadersHandler.class.getName());
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(2);
+
+    /** {@code wasWanted} is read before the confirmation, and the voters after it. So a change of voters shows in one of the two. */
+    private record Question(
+            DescribeLeaders.Partition name,
+            HostedPartition partition,
+            boolean wasWanted,
+            CompletableFuture<?> confirmation) {}
+
+    @Override
+    public DescribeLeaders.Result answer(DescribeLeaders request, RequestContext context) throws InterruptedException {
+        List<Question> questions = request.partitions().stream()
+                .distinct()
+                .flatMap(name -> begin(name, request).stream())
+                .toList();
+        long deadline = System.nanoTime() + CONFIRM_TIMEOUT.toNanos();
+        List<DescribeLeaders.Leader> leaders = new ArrayList<>();
+        for (Question question : questions) {
+            try {
+                question.confirmation.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+                describe(question, request.replica()).ifPresent(leaders::add);
+            } catch (ExecutionException | TimeoutException | StorageException | IllegalStateException e) {
+                LOG.log(Level.DEBUG, "{0} is not led here: {1}", question.partition.name(), e.toString());
+            }
+        }
+        return new DescribeLeaders.Result(leaders);
+    }
+
+    private Optional<Question> begin(DescribeLeaders.Partition name, DescribeLeaders request) {
+        return hosted.find(new PartitionKey(name.topicId(), name.partition()))
+                .filter(partition -> partition.replica().isLeader())
+                .map(partition -> {
+                    Replica replica = partition.replica();
+                    boolean isWanted = replica.mayVote(request.replica())
+                            || metadata.image()
+                                    .topic(name.topicId())
+                                    .map(topic ->
+                                            topic.replicas(name.partition()).contains(request.replica()))
+                                    .orElse(true);
+                    return new Question(
+                            name,
+                            partition,
+                            isWanted,
+                            request.confirmed() ? replica.readBarrier() : CompletableFuture.completedFuture(0L));
+                });
+    }
+
+    private static Optional<DescribeLeaders.Leader> describe(Question question, BrokerId asked) {
+        Replica replica = question.partition.replica();
+        long deletable = question.partition instanceof Partition ordinary ? ordinary.deletableBelow() : 0;
+        return Optional.of(new DescribeLeaders.Leader(
+                        question.name,
+                        question.wasWanted || replica.mayVote(asked),
+                        deletable,
+                        recoveries(replica.log())))
+                .filter(_ -> replica.isLeader());
+    }
+
+    private static List<DescribeLeaders.Recovery> recoveries(PartitionLog log) {
+        List<DescribeLeaders.Recovery> found = new ArrayList<>();
+        for (TermStart start : log.terms()) {
+            long before = log.termAt(start.index() - 1);
+            if (before >= 0 && ReplicaGroup.wasLedAloneBetween(before, start.term())) {
+                EntryRun.read(log, start.index(), start.index(), 1)
+                        .batches()
+                        .forEach(first -> found.add(
+                                new DescribeLeaders.Recovery(start.term(), start.offset(), first.maxTimestamp())));
+            }
+        }
+        return found;
+    }
+}

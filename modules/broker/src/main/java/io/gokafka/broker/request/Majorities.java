@@ -1,0 +1,81 @@
+package io.gokafka.broker.request;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.peer.PartitionLeaders;
+import io.gokafka.broker.peer.Peers;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Finds the partitions that need the disk of a broker that is down. A leader that a majority confirms meanwhile proves that the partition does not.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ */
+final class Majorities {
+    private final ClusterMetadata metadata;
+    private final Peers peers;
+
+    /** An empty broker asks several times a second, and must not wake all other partitions each time. */
+    private final Map<BrokerId, Set<PartitionKey>> lastUnproven = new ConcurrentHashMap<>();
+
+    Majorities(ClusterMetadata metadata, Peers peers) {
+        this.metadata = metadata;
+        this.peers = peers;
+    }
+
+    /** Empty only when every partition of the broker was confirmed during this call. */
+    List<TopicPartition> needing(BrokerId broker) throws InterruptedException {
+        ClusterImage image = metadata.image();
+        Map<PartitionKey, TopicPartition> all = partitionsOf(broker, image);
+        Map<PartitionKey, TopicPartition> unproven = new LinkedHashMap<>(all);
+        unproven.keySet().retainAll(lastUnproven.getOrDefault(broker, Set.of()));
+        removeProven(unproven, broker, image);
+        if (unproven.isEmpty()) {
+            unproven.putAll(all);
+            removeProven(unproven, broker, image);
+        }
+        lastUnproven.put(broker, unproven.keySet());
+        return List.copyOf(unproven.values());
+    }
+
+    /** A partition that never had a leader has no records. */
+    private static Map<PartitionKey, TopicPartition> partitionsOf(BrokerId broker, ClusterImage image) {
+        Map<PartitionKey, TopicPartition> partitions = new LinkedHashMap<>();
+        for (ClusterImage.Topic topic : image.topics().values()) {
+            for (int p = 0; p < topic.partitionCount(); p++) {
+                PartitionKey key = new PartitionKey(topic.id(), p);
+                ClusterImage.Placement placement = topic.placements().get(p);
+                if (image.leaders().containsKey(key)
+                        && (placement.replicas().contains(broker)
+                                || placement.from().contains(broker))) {
+                    partitions.put(key, new TopicPartition(topic.name(), p));
+                }
+            }
+        }
+        return partitions;
+    }
+
+    private void removeProven(Map<PartitionKey, TopicPartition> partitions, BrokerId broker, ClusterImage image)
+            throws InterruptedException {
+        PartitionLeaders.Answers answers = peers.askLeaders(partitions.keySet(), broker, true);
+        partitions.keySet().removeAll(answers.leaders().keySet());
+        for (PartitionKey key : answers.ofEarlierVersions()) {
+            ClusterImage.Leader leader = Objects.requireNonNull(image.leaders().get(key));
+            try {
+                peers.confirmLeads(leader.broker(), Objects.requireNonNull(partitions.get(key)), leader.term());
+                partitions.remove(key);
+            } catch (RequestException _) {
+                return;
+            }
+        }
+    }
+}
