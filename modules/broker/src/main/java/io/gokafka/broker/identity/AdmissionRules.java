@@ -112,9 +112,7 @@ public final class AdmissionRules {
                 && (!serves || (otherServes && other.knowsLeader()))) {
             return Optional.of(Objections.oldDisk(self, other.id()));
         }
-        if (!serves
-                && other.stage() != Stage.STARTING
-                && answer.seenBefore().filter(answer.disk()::lacks).isPresent()) {
+        if (!serves && answer.seenBefore().filter(answer.disk()::lacks).isPresent()) {
             return Optional.of(
                     otherServes ? Objections.lastCopy(self, other.id()) : Objections.oldDiskRuns(other.id()));
         }

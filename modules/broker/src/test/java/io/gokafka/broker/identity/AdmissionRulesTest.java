@@ -144,8 +144,8 @@ final class AdmissionRulesTest {
         assertObjects(Kind.LAST_COPY);
         otherStage = Stage.ADMITTED;
         assertObjects(Kind.WAIT);
-        otherStage = Stage.STARTING;
-        assertAdmitted();
+        otherStage = Stage.STARTING; // it may have asked while the witness was down
+        assertObjects(Kind.WAIT);
         otherStage = Stage.SERVING;
         stage = Stage.SERVING;
         assertAdmitted();
