@@ -197,6 +197,7 @@ public final class ClusterState implements ReplicatedState {
     @Override
     public byte[] image() {
         List<ClusterRecord> records = new ArrayList<>(brokers.values());
+        records.addAll(deleted.records());
         topics.values().forEach(topic -> records.addAll(TopicChanges.of(topic)));
         leaders.forEach((k, l) -> records.add(new LeaderChanged(k.topic(), k.partition(), l.broker(), l.term())));
         records.add(new ProducerIdsTaken(nextProducerId));
@@ -211,7 +212,7 @@ public final class ClusterState implements ReplicatedState {
         throttles.forEach(throttle -> records.add(new ClusterRecord.ThrottleSet(throttle)));
         records.addAll(balance.records());
         records.addAll(links.records());
-        records.addAll(deleted.records());
+
         records.addAll(security.records());
         racks.forEach((broker, rack) -> records.add(new ClusterRecord.RackSet(broker, Optional.of(rack))));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -1,18 +1,15 @@
 package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.RequestContext;
-import io.gokafka.api.storage.EntryRun;
-import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.api.storage.TermStart;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.partition.Recoveries;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -82,21 +79,7 @@ record DescribeLeadersHandler(ClusterMetadata metadata, HostedPartitions hosted)
                         question.name,
                         question.wasWanted || replica.mayVote(asked),
                         deletable,
-                        recoveries(replica.log())))
+                        Recoveries.in(replica.log())))
                 .filter(_ -> replica.isLeader());
-    }
-
-    private static List<DescribeLeaders.Recovery> recoveries(PartitionLog log) {
-        List<DescribeLeaders.Recovery> found = new ArrayList<>();
-        for (TermStart start : log.terms()) {
-            long before = log.termAt(start.index() - 1);
-            if (before >= 0 && ReplicaGroup.wasLedAloneBetween(before, start.term())) {
-                EntryRun.read(log, start.index(), start.index(), 1)
-                        .batches()
-                        .forEach(first -> found.add(
-                                new DescribeLeaders.Recovery(start.term(), start.offset(), first.maxTimestamp())));
-            }
-        }
-        return found;
     }
 }

@@ -47,6 +47,7 @@ import io.gokafka.broker.hosting.PartitionHost;
 import io.gokafka.broker.hosting.Repairs;
 import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.partition.Background;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
@@ -358,5 +359,14 @@ public final class BrokerWorld implements AutoCloseable {
     /** A watch of this broker's partitions. */
     public FetchWatch watch() {
         return topicIndex.watch().orElseThrow();
+    }
+
+    /** Records the deletion of a topic that this broker has never heard of, and returns the id of its log. */
+    public LogId logOfDeletedTopic() {
+        UUID id = new UUID(1, 2);
+        Await.result(metadata.change(_ -> List.of(new ClusterRecord.TopicDeleted(id))));
+        Await.until(
+                "the deletion is known", () -> metadata.image().deletedTopics().contains(id));
+        return new LogId("deleted-0." + id.toString().replace("-", ""));
     }
 }

@@ -86,14 +86,8 @@ final class PartitionHostTest extends HostFixture {
     @Test
     void onlyARecordedDeletionDeletesALog() {
         world.createTopic("orders", 1);
-        UUID deleted = new UUID(1, 2);
-        Await.result(world.metadata.change(_ -> List.of(new ClusterRecord.TopicDeleted(deleted))));
-        Await.until(
-                "the deletion is known",
-                () -> world.metadata.image().deletedTopics().contains(deleted));
         LogId unknown = new LogId("payments-0." + "a".repeat(32));
-        for (LogId log :
-                List.of(unknown, new LogId("deleted-0." + deleted.toString().replace("-", "")))) {
+        for (LogId log : List.of(unknown, world.logOfDeletedTopic())) {
             world.slices.storage().open(log, LogConfig.DEFAULT).close();
         }
         assertEquals(List.of(unknown), world.host().deleteOrphans());

@@ -136,8 +136,9 @@ final class SetAsideLogsTest {
 
     @Test
     void thatOfATopicThatIsGoneGoesWithIt() throws Exception {
-        Path orphan = Files.createDirectory(folder.resolve("gone-0~damaged"));
-        assertTrue(world.slices.storage().keptAside().containsKey(new LogId("gone-0")));
+        LogId gone = world.logOfDeletedTopic();
+        Path orphan = Files.createDirectory(folder.resolve(gone + "~damaged"));
+        assertTrue(world.slices.storage().keptAside().containsKey(gone));
         world.host().deleteOrphans();
         assertFalse(Files.exists(orphan));
         assertTrue(Files.exists(kept));

@@ -174,7 +174,7 @@ final class RequestRouterTest {
     @Test
     void orphansAreDeletedAndWhatIsHostedIsNot() {
         world.createTopic("t", 1);
-        LogId orphan = new LogId("deleted-0.1234");
+        LogId orphan = world.logOfDeletedTopic();
         world.slices.storage().open(orphan, LogConfig.DEFAULT).close();
         world.host().deleteOrphans();
         assertFalse(world.slices.storage().list().contains(orphan));

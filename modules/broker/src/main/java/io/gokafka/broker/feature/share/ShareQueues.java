@@ -144,6 +144,7 @@ final class ShareQueues {
             if (!(hosted.replica().role() instanceof Role.Leader leader)) {
                 throw new ConsensusException.NotLeader(hosted.replica().role().leader());
             }
+            RecoveredShares.rewind(key, hosted, services.calls());
             Optional<ShareState> state = stored(key, leader.term(), OptionalLong.empty());
             if (state.isEmpty() && latest.isPresent() && services.calls().groupExists(key.group())) {
                 state = stored(key, leader.term(), OptionalLong.of(firstOffset(key, hosted, latest.getAsLong())));
