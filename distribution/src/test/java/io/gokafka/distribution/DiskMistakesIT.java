@@ -94,13 +94,7 @@ class DiskMistakesIT {
             node.start();
             cluster.awaitInSync(node);
             Values.write(client, ORDERS, List.of("late"));
-            Pattern secondStart = Pattern.compile("seen " + node.id() + " \\S+ 2 ");
-            Await.until(
-                    "the second start is seen",
-                    TestCluster.PATIENCE,
-                    () -> secondStart
-                            .matcher(Files.readString(cluster.node(0).data().resolve("progress.2")))
-                            .find());
+            awaitSecondStartSeen(node, cluster.node(0));
             node.kill();
             Files.move(node.data(), directory.resolve("lost"));
             Files.move(directory.resolve("backup"), node.data());
@@ -120,11 +114,7 @@ class DiskMistakesIT {
                     "status shows the old data",
                     TestCluster.PATIENCE,
                     () -> cluster.run("status").contains("Set aside:"));
-            String item = storage("set-aside", node.data().toString())
-                    .lines()
-                    .toList()
-                    .getLast()
-                    .split(" ", 2)[0];
+            String item = lastItem(node);
             Path kept = node.data().resolve("set-aside").resolve(item);
             assertTrue(storage("dump", kept.toString(), "--log", "orders-0", "--records")
                     .contains("early"));
@@ -181,6 +171,62 @@ class DiskMistakesIT {
             node.start();
             cluster.awaitInSync(node);
         }
+    }
+
+    @Test
+    @Tag("long")
+    void lastCopyRejoinsWithItsOnlyReplica() throws Exception {
+        try (TestCluster cluster = TestCluster.ofThree(directory, "storage=rocksdb");
+                GokafkaClient client = cluster.connect()) {
+            BrokerNode intact = cluster.node(0);
+            BrokerNode restored = cluster.node(1);
+            cluster.run("topics", "create", ORDERS.topic(), "--replicas", intact.id());
+            Values.write(client, ORDERS, List.of("only here"));
+            cluster.node(2).kill();
+            restored.kill();
+            copy(restored.data(), directory.resolve("backup"));
+            restored.start();
+            awaitSecondStartSeen(restored, intact);
+            cluster.nodes().forEach(BrokerNode::kill);
+            Files.move(restored.data(), directory.resolve("lost"));
+            Files.move(directory.resolve("backup"), restored.data());
+            restored.start();
+            cluster.node(2).start();
+            cluster.awaitReady(restored);
+            assertRefused(intact, "--keep-only-replicas");
+            Await.until(
+                    "status names the last copy",
+                    TestCluster.PATIENCE,
+                    () -> cluster.run("status").contains("last copy"));
+
+            storage("rejoin", intact.data().toString());
+            storage("set-aside", intact.data().toString(), "--restore", lastItem(intact));
+            storage("rejoin", intact.data().toString(), "--keep-only-replicas");
+            intact.start();
+            cluster.awaitInSync(intact);
+            assertEquals(List.of("only here"), Values.read(client, ORDERS, 1));
+            Await.until(
+                    "the warning ends",
+                    TestCluster.PATIENCE,
+                    () -> !cluster.run("status").contains("last copy"));
+        }
+    }
+
+    private static void awaitSecondStartSeen(BrokerNode node, BrokerNode witness) {
+        Pattern seen = Pattern.compile("seen " + node.id() + " \\S+ 2 ");
+        Await.until(
+                "the start is seen",
+                TestCluster.PATIENCE,
+                () -> seen.matcher(Files.readString(witness.data().resolve("progress.2")))
+                        .find());
+    }
+
+    private static String lastItem(BrokerNode broker) throws Exception {
+        return storage("set-aside", broker.data().toString())
+                .lines()
+                .toList()
+                .getLast()
+                .split(" ", 2)[0];
     }
 
     private static void assertRefused(BrokerNode node, String words) throws Exception {

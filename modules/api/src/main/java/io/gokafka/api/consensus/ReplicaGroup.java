@@ -110,12 +110,12 @@ public interface ReplicaGroup extends AutoCloseable {
     CompletableFuture<BrokerId> leadAlone(Collection<BrokerId> replicas);
 
     /**
-     * As {@link #leadAlone}, but fails with {@link ConsensusException.Refused} unless the replicas in reach prove that they have every committed entry,
+     * As {@link #leadAlone}, but fails with {@link ConsensusException.Indeterminate} unless the replicas in reach prove that they have every committed entry,
      * as one of two voters can. By default nothing is proven.
      */
     default CompletableFuture<BrokerId> leadAloneWithoutLoss(Collection<BrokerId> replicas) {
         return CompletableFuture.failedFuture(
-                new ConsensusException.Refused("this consensus plugin cannot prove that no record is lost", null));
+                new ConsensusException.Indeterminate("this consensus plugin cannot prove that no record is lost"));
     }
 
     /**

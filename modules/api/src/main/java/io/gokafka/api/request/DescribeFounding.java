@@ -35,7 +35,7 @@ public record DescribeFounding() implements Request<DescribeFounding.Result> {
      * @param freeToken present while the broker is free to found a cluster. Two answers have the same token only if the broker was free
      *     all the time between them
      * @param listed the brokers that answered at the broker's {@code join-addr}, sorted; empty until all addresses have answered
-     * @param founders the brokers that found the cluster together, sorted; empty once the cluster's metadata names them
+     * @param founders the brokers that found the cluster together, sorted; may be empty once the cluster's metadata names them
      * @param consensus the name of the broker's consensus plugin; empty for earlier versions
      */
     public record Result(

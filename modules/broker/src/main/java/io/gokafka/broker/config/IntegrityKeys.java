@@ -40,7 +40,7 @@ public final class IntegrityKeys {
             "3s",
             Duration.ofSeconds(1),
             Duration.ofDays(1),
-            "How long a small synced write may take before the disk counts as stalled. The broker then gives way to the"
+            "How long writes or syncs may get no answer before the disk counts as stalled. The broker then gives way to the"
                     + " other brokers, if their disks are well.");
 
     public static final ConfigKey<Long> SET_ASIDE_BYTES = ConfigKey.bytes(

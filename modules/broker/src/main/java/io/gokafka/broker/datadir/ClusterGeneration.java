@@ -66,7 +66,7 @@ public record ClusterGeneration(String publicId, int recoveries) {
 
     /** The id that the copy of a data directory has in a fork. */
     public static UUID directoryInFork(String forkId, UUID original) {
-        return hash(forkId + " " + original);
+        return hash(of(forkId).publicId + " " + original);
     }
 
     private static UUID hash(String text) {

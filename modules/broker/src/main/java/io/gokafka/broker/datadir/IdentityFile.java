@@ -99,7 +99,7 @@ public final class IdentityFile {
     }
 
     /** Durable when it returns. */
-    static void write(Path file, Identity identity) {
+    public static void write(Path file, Identity identity) {
         String peers = new TreeMap<>(identity.peers())
                 .entrySet().stream().map(e -> e.getKey() + "@" + e.getValue()).collect(Collectors.joining(","));
         String voters = identity.metadataVoters().stream().map(BrokerId::value).collect(Collectors.joining(","));

@@ -13,9 +13,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
@@ -37,13 +39,19 @@ public record ProgressFile(Path directory, String clusterId) {
      * @param history where the latest starts on this directory have ended, oldest first
      * @param seen the latest mark of each other member
      * @param addresses where the members take requests, this broker included
+     * @param lastCopies the members that have seen a later state of this disk, while this broker served clients
      */
     public record Content(
-            long createdAt, List<DiskMark> history, Map<BrokerId, DiskMark> seen, Map<BrokerId, HostPort> addresses) {
+            long createdAt,
+            List<DiskMark> history,
+            Map<BrokerId, DiskMark> seen,
+            Map<BrokerId, HostPort> addresses,
+            Set<BrokerId> lastCopies) {
         public Content {
             history = List.copyOf(history);
             seen = Map.copyOf(seen);
             addresses = Map.copyOf(addresses);
+            lastCopies = Set.copyOf(lastCopies);
         }
     }
 
@@ -77,16 +85,18 @@ public record ProgressFile(Path directory, String clusterId) {
         List<DiskMark> history = new ArrayList<>();
         Map<BrokerId, DiskMark> seen = new HashMap<>();
         Map<BrokerId, HostPort> addresses = new HashMap<>();
+        Set<BrokerId> lastCopies = new HashSet<>();
         for (String line : lines.subList(2, lines.size())) {
             String[] words = line.split(" ", -1);
             switch (words[0]) {
                 case "own" -> history.add(mark(words, 1));
                 case "seen" -> seen.put(new BrokerId(words[1]), mark(words, 2));
                 case "member" -> addresses.put(new BrokerId(words[1]), HostPort.parse(words[2]));
+                case "last-copy" -> lastCopies.add(new BrokerId(words[1]));
                 default -> {} // a line of a later version
             }
         }
-        return Optional.of(new Content(Long.parseLong(lines.get(1)), history, seen, addresses));
+        return Optional.of(new Content(Long.parseLong(lines.get(1)), history, seen, addresses, lastCopies));
     }
 
     private static DiskMark mark(String[] words, int at) {
@@ -131,6 +141,7 @@ public record ProgressFile(Path directory, String clusterId) {
         content.history().forEach(mark -> lines.add("own " + format(mark)));
         content.seen().forEach((broker, mark) -> lines.add("seen " + broker + " " + format(mark)));
         content.addresses().forEach((broker, address) -> lines.add("member " + broker + " " + address));
+        content.lastCopies().forEach(broker -> lines.add("last-copy " + broker));
         return String.join("\n", lines);
     }
 

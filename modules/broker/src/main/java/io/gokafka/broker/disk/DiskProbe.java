@@ -45,7 +45,7 @@ public final class DiskProbe implements AutoCloseable {
         });
         Thread.ofPlatform().daemon().name("disk-watch").start(() -> {
             while (pause(StallMeter.TICK)) {
-                DiskState state = meter.tick();
+                DiskState state = meter.tick(writes.tick());
                 writes.limit(meter.isWaiting() || state != DiskState.WELL);
                 listener.accept(state);
             }

@@ -9,7 +9,7 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  * Keeps a broker able to answer while its disk does not. A virtual thread that waits in a write holds its carrier. So while the disk is slow, only
  * a few more threads may write at a time, and the JVM gets spare carriers.
  *
- * <p>Threading: safe for use by several threads; {@link #limit} is for one thread.
+ * <p>Threading: safe for use by several threads; {@link #limit} and {@link #tick} are for one thread.
  */
 public final class SlowWrites {
     private static final int MAX_WRITERS = 16;
@@ -18,6 +18,8 @@ public final class SlowWrites {
     private static final int SPARE_CARRIERS = 4 * MAX_WRITERS;
 
     private final Semaphore writers = new Semaphore(MAX_WRITERS);
+    private final DiskCalls writes = new DiskCalls();
+    private final DiskCalls syncs = new DiskCalls();
     private volatile boolean isLimited;
 
     void limit(boolean now) {
@@ -34,14 +36,24 @@ public final class SlowWrites {
         Thread.startVirtualThread(() -> {}); // new carriers start only for a new task
     }
 
+    /** See {@link DiskCalls#tick}. */
+    long tick() {
+        return Math.max(writes.tick(), syncs.tick());
+    }
+
+    /** Runs a sync. The JVM adds a carrier for a sync by itself. */
+    public <T> T sync(Supplier<T> sync) {
+        return syncs.run(sync);
+    }
+
     /** Runs a write. */
     public <T> T run(Supplier<T> write) {
         if (!isLimited) {
-            return write.get();
+            return writes.run(write);
         }
         writers.acquireUninterruptibly();
         try {
-            return write.get();
+            return writes.run(write);
         } finally {
             writers.release();
         }

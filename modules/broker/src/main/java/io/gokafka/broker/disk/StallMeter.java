@@ -17,6 +17,7 @@ final class StallMeter {
     private final long timeoutTicks;
     private boolean isWriting;
     private long waited;
+    private long longest;
     private long sinceSlow = RECOVERY_TICKS;
     private boolean isStalled;
 
@@ -30,16 +31,18 @@ final class StallMeter {
         waited = 0;
     }
 
-    /** Whether the present write has waited for a whole tick. */
+    /** Whether a write has waited for a whole tick. */
     synchronized boolean isWaiting() {
-        return waited > 1;
+        return longest > 1;
     }
 
-    synchronized DiskState tick() {
+    /** @param ofStorage for how many ticks the storage's calls have waited */
+    synchronized DiskState tick(long ofStorage) {
         waited += isWriting ? 1 : 0;
-        sinceSlow = waited * 3 > timeoutTicks ? 0 : sinceSlow + 1;
+        longest = Math.max(waited, ofStorage);
+        sinceSlow = longest * 3 > timeoutTicks ? 0 : sinceSlow + 1;
         boolean isSlow = sinceSlow < RECOVERY_TICKS;
-        isStalled = waited > timeoutTicks || (isStalled && isSlow);
+        isStalled = longest > timeoutTicks || (isStalled && isSlow);
         if (isStalled) {
             return DiskState.STALLED;
         }

@@ -42,7 +42,12 @@ public record GuardedStorage(Storage storage, CutRecords cut, SlowWrites writes)
 
             @Override
             public Optional<BegunSync> beginSharedSync() {
-                return log.beginSharedSync();
+                return writes.run(log::beginSharedSync).map(begun -> () -> writes.sync(begun::await));
+            }
+
+            @Override
+            public long sync() {
+                return writes.sync(log::sync);
             }
 
             @Override
@@ -51,7 +56,7 @@ public record GuardedStorage(Storage storage, CutRecords cut, SlowWrites writes)
                 log.truncateSuffix(fromIndex);
             }
 
-            /** The leader has deleted what stands before its first index. */
+            // The leader has deleted what stands before its first index.
             @Override
             public void reset(long firstIndex, long startOffset, long previousTerm) {
                 cut.keep(id, log, Math.max(firstIndex, log.bounds().firstIndex()));

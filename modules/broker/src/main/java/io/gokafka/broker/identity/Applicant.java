@@ -45,13 +45,15 @@ public sealed interface Applicant {
      * @param isConnected whether another process still replicates under the name
      * @param mayBeRestarting whether the member had another address, and has been absent for less than {@link AdmissionRules#ABSENCE}
      * @param needing the partitions that have shown no majority without the member's disk
+     * @param canRecover whether the consensus plugin supports {@code topics recover}
      */
     record Successor(
             BrokerId id,
             Optional<HostPort> runsAt,
             boolean isConnected,
             boolean mayBeRestarting,
-            List<TopicPartition> needing)
+            List<TopicPartition> needing,
+            boolean canRecover)
             implements Applicant {}
 
     /** How the raft address of a process compares with the address that its disk remembers. */

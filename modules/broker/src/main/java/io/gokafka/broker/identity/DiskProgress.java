@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -27,6 +28,7 @@ public final class DiskProgress {
     private final Map<BrokerId, DiskMark> seen = new ConcurrentHashMap<>();
     private volatile Map<BrokerId, HostPort> addresses;
     private volatile DiskHistory history;
+    private final Set<BrokerId> lastCopies = ConcurrentHashMap.newKeySet();
 
     /**
      * Reads the directory, and changes nothing.
@@ -38,11 +40,12 @@ public final class DiskProgress {
         ProgressFile.Content stored = file.read()
                 .filter(content -> content.history().stream()
                         .allMatch(mark -> mark.directory().equals(identity.directory())))
-                .orElseGet(() -> new ProgressFile.Content(createdAt, List.of(), Map.of(), Map.of()));
+                .orElseGet(() -> new ProgressFile.Content(createdAt, List.of(), Map.of(), Map.of(), Set.of()));
         this.createdAt = stored.createdAt();
         history = new DiskHistory(identity.directory(), stored.history());
         addresses = stored.addresses();
         seen.putAll(stored.seen());
+        lastCopies.addAll(stored.lastCopies());
     }
 
     /** Identifies this start of the broker. */
@@ -83,10 +86,16 @@ public final class DiskProgress {
                 .min(Comparator.naturalOrder());
     }
 
+    /** See {@link ProgressFile.Content#lastCopies}. Changes of the set are stored with the next step. */
+    public Set<BrokerId> lastCopies() {
+        return lastCopies;
+    }
+
     /** Replaces the members. */
     public void members(Map<BrokerId, HostPort> now) {
         addresses = Map.copyOf(now);
         seen.keySet().retainAll(now.keySet());
+        lastCopies.retainAll(now.keySet());
     }
 
     /** Notes how far a member's disk has come. The evidence against a disk that went back stays. */
@@ -109,7 +118,7 @@ public final class DiskProgress {
      */
     public void advance(Runnable onSync) throws IOException {
         DiskHistory next = history.advance(process);
-        file.write(new ProgressFile.Content(createdAt, next.marks(), seen, addresses), onSync);
+        file.write(new ProgressFile.Content(createdAt, next.marks(), seen, addresses, lastCopies), onSync);
         history = next;
     }
 }

@@ -69,9 +69,8 @@ final class Objections {
                 "broker '" + other + "' serves clients from a disk that went back in time, so data directory "
                         + self.path()
                         + " may have the last copy of acknowledged records. 'gokafka storage dump' reads those records. To"
-                        + " follow the cluster, " + rejoin(self)
-                        + ". If this broker has the only replica of a partition, start it with " + admit(self)
-                        + " instead");
+                        + " follow the cluster, run 'gokafka storage rejoin " + self.path()
+                        + " --keep-only-replicas', which sets the data aside, and start the broker");
     }
 
     static Objection oldDiskRuns(BrokerId other) {
@@ -85,8 +84,8 @@ final class Objections {
                 Kind.WAIT,
                 "broker '" + self.id() + "' had another raft address, and no member answers, so data directory "
                         + self.path()
-                        + " may be a copy. If all brokers have moved, name their new addresses by raft-peers. "
-                        + fork(self));
+                        + " may be a copy. " + fork(self)
+                        + ". Only if all brokers have moved for good, name their new addresses by raft-peers");
     }
 
     static Objection nameTaken(BrokerId id, HostPort address) {
@@ -115,8 +114,11 @@ final class Objections {
                 "broker '" + successor.id() + "' has an empty data directory, but without its old directory there is no"
                         + " majority for " + names + (needing.size() > MAX_NAMED ? " and more" : "")
                         + ". Probably a volume is not mounted: start this broker and the other missing brokers on their old"
-                        + " directories. If those are lost, run: gokafka topics recover "
-                        + needing.getFirst().topic());
+                        + " directories. If those are lost, "
+                        + (successor.canRecover()
+                                ? "run: gokafka topics recover "
+                                        + needing.getFirst().topic()
+                                : "this consensus cannot recover the partitions: delete their topics, or start this broker under a new id"));
     }
 
     private static String rejoin(Member self) {

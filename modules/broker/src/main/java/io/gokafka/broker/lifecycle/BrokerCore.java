@@ -214,7 +214,6 @@ final class BrokerCore implements AutoCloseable {
         }
         status.serve(installed.routes());
         register(directory, endpoints, kernel, status, running, lost);
-        var _ = running.ready().thenRun(() -> answers.member(identity.clusterId(), List.of()));
     }
 
     private void openMetadata(DataDirectory directory, RunningBroker running) {
@@ -333,7 +332,8 @@ final class BrokerCore implements AutoCloseable {
                         consensus,
                         kernel.leader(),
                         plugins.settings().get(IdentityKeys.RACK),
-                        () -> lost.map(LostBrokerWatch::raftAddresses).orElse(Map.of())));
+                        () -> lost.map(LostBrokerWatch::raftAddresses).orElse(Map.of()),
+                        config.raftPeers()));
         var _ = membership
                 .removed()
                 .thenRun(

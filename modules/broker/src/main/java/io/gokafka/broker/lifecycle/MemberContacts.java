@@ -85,7 +85,11 @@ final class MemberContacts implements AutoCloseable {
         callMembers(members);
         lost.get().forEach((broker, address) -> call(address, broker, members));
         if (isCurrent) {
+            own.progress().addresses().keySet().stream()
+                    .filter(member -> !members.containsKey(member))
+                    .forEach(this::forget);
             own.progress().members(members);
+            kernel.directory().disks().warn("old disk", own.lossWarning());
         } else if (passes % MIN_PASSES == 0 && kernel.metadata().leader().isEmpty()) {
             // The log may name brokers that were removed, so these calls invite nobody.
             addresses(logged.get(), kernel.peers().transport()).values().forEach(this::ask);
@@ -123,9 +127,7 @@ final class MemberContacts implements AutoCloseable {
                 Optional<Answer> answer = admission.calls().call(address, expected, others);
                 answer.ifPresent(heard -> admission.judge(List.of(heard)));
                 if (!expected.equals(kernel.self())) {
-                    answer.ifPresentOrElse(
-                            heard -> note(expected, heard),
-                            () -> kernel.directory().disks().forget(expected));
+                    answer.ifPresentOrElse(heard -> note(expected, heard), () -> forget(expected));
                 }
             } finally {
                 calling.remove(address);
@@ -136,20 +138,28 @@ final class MemberContacts implements AutoCloseable {
     private void note(BrokerId expected, Answer answer) {
         String clusterId = own.identity().clusterId();
         if (answer.clusterId().equals(clusterId)) {
-            foreign.remove(answer.address());
+            if (foreign.remove(answer.address())) {
+                forget(expected);
+            }
             noteDisk(expected, answer);
         } else if (!ClusterGeneration.isRecoveryBetween(clusterId, answer.clusterId())) {
             kernel.directory().otherClusters().answered();
+            boolean isOlder = answer.report().createdAt() < own.progress().createdAt();
+            String warning = answer.address() + " is the address of the member " + expected
+                    + ", but the broker there belongs to cluster " + answer.clusterId()
+                    + (isOlder
+                            ? ", which is older. Probably this cluster was founded without its volumes: stop its brokers, and mount the volumes."
+                            : ". If that broker is meant for this cluster, start it on its volume, or else with an empty --data-dir.");
+            kernel.directory().disks().warn("cluster at " + expected, Optional.of(warning));
             if (foreign.add(answer.address())) {
-                LOG.log(
-                        Level.WARNING,
-                        "{0} is the address of the member {1}, but the broker there belongs to cluster {2}. If that broker"
-                                + " is meant for this cluster, start it on its volume, or else with an empty --data-dir",
-                        answer.address(),
-                        expected,
-                        answer.clusterId());
+                LOG.log(Level.WARNING, "{0}", warning);
             }
         }
+    }
+
+    private void forget(BrokerId member) {
+        kernel.directory().disks().forget(member);
+        kernel.directory().disks().warn("cluster at " + member, Optional.empty());
     }
 
     /** Only the process that the current metadata names speaks for a member. */
@@ -162,6 +172,12 @@ final class MemberContacts implements AutoCloseable {
                         .isPresent();
         if (isMember && report.stage() != Stage.STARTING) {
             own.progress().saw(expected, answer.disk());
+            if (report.stage() == Stage.SERVING
+                    && report.seenOfCaller()
+                            .filter(own.progress().history()::lacks)
+                            .isEmpty()) {
+                own.progress().lastCopies().remove(expected);
+            }
             kernel.directory().disks().set(expected, report.disk());
         }
     }

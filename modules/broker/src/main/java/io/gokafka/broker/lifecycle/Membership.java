@@ -45,6 +45,9 @@ final class Membership implements AutoCloseable {
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
     private final Supplier<Map<BrokerId, HostPort>> lost;
+    /** The setting {@code raft-peers}. */
+    private final Map<BrokerId, HostPort> configured;
+
     private final Worker worker;
     private Map<BrokerId, HostPort> lostCalled = Map.of();
     private boolean seenAsMember;
@@ -57,7 +60,9 @@ final class Membership implements AutoCloseable {
             Consensus consensus,
             MetadataLeader leader,
             Optional<String> rack,
-            Supplier<Map<BrokerId, HostPort>> lost) {
+            Supplier<Map<BrokerId, HostPort>> lost,
+            Map<BrokerId, HostPort> configured) {
+        this.configured = configured;
         this.lost = lost;
         this.rack = rack;
         this.directory = directory;
@@ -159,6 +164,8 @@ final class Membership implements AutoCloseable {
             directory.store(member);
             Map<BrokerId, HostPort> called = new HashMap<>(lostNow);
             called.putAll(peers);
+            called.putAll(configured); // the metadata of a copy has the addresses of the original
+            called.keySet().removeIf(broker -> !peers.containsKey(broker) && !lostNow.containsKey(broker));
             consensus.updatePeers(called);
             lostCalled = lostNow;
         }

@@ -14,9 +14,9 @@ import io.gokafka.broker.identity.DiskProgress;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import java.lang.System.Logger.Level;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -31,7 +31,7 @@ final class OwnProcess {
 
     private final Identity identity;
     private final DiskProgress progress;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
     private volatile Stage stage = Stage.STARTING;
     private volatile Optional<Kernel> kernel = Optional.empty();
 
@@ -75,9 +75,11 @@ final class OwnProcess {
         };
     }
 
-    /** Whether a call says that this disk went back in time, or that this young cluster is a second one. */
+    /** Whether a call says that this disk went back in time, or that this young cluster is a second one. A recovered copy challenges nobody. */
     boolean isChallengedBy(ContactBroker call) {
-        if (call.joinAddresses().isEmpty() || !call.id().equals(identity.broker())) {
+        if (call.joinAddresses().isEmpty()
+                || !call.id().equals(identity.broker())
+                || ClusterGeneration.isRecoveryBetween(call.clusterId(), identity.clusterId())) {
             return false;
         }
         return call.clusterId().equals(identity.clusterId())
@@ -109,12 +111,17 @@ final class OwnProcess {
 
     /** The caller is not admitted, and so cannot tell {@code status} itself. */
     private void warnOfLoss(BrokerId caller) {
-        if (!hasWarned.getAndSet(true)) {
-            String warning =
-                    "Its disk went back in time, so acknowledged records may be missing. The data directory of broker "
-                            + caller + " may have the last copy; 'gokafka storage dump' reads that directory.";
-            LOG.log(Level.WARNING, "broker {0}: {1}", identity.broker(), warning);
-            kernel.ifPresent(parts -> parts.disks.warn("old disk", Optional.of(warning)));
+        if (progress.addresses().containsKey(caller) && progress.lastCopies().add(caller)) {
+            lossWarning().ifPresent(warning -> LOG.log(Level.WARNING, "broker {0}: {1}", identity.broker(), warning));
         }
+    }
+
+    /** What {@code status} says of this broker until the member with the last copy has rejoined, or was removed. */
+    Optional<String> lossWarning() {
+        return progress.lastCopies().stream()
+                .min(Comparator.naturalOrder())
+                .map(member -> "Its disk went back in time, so acknowledged records may be missing."
+                        + " The data directory of broker " + member
+                        + " may have the last copy; 'gokafka storage dump' reads that directory.");
     }
 }

@@ -55,7 +55,7 @@ final class PeerAnswers {
     /**
      * The broker belongs to a cluster, and has stored that.
      *
-     * @param ofCluster the founders, while the metadata may not name them yet
+     * @param ofCluster the founders, so that a late founder takes part as one and has a vote at once
      */
     synchronized void member(String cluster, List<Founder> ofCluster) {
         clusterId = Optional.of(cluster);
@@ -137,8 +137,8 @@ final class PeerAnswers {
             LOG.log(
                     hasWarned ? Level.DEBUG : Level.WARNING,
                     "this broker belongs to cluster {0}, but cluster {1} expects its member {2} at this address. The"
-                            + " two clusters share no data. If this broker is meant for cluster {1}, start it with an"
-                            + " empty --data-dir. Otherwise stop the brokers at {3}",
+                            + " two clusters share no data. Probably this broker or the brokers at {3} run without their"
+                            + " volumes: stop those, and mount the volumes",
                     clusterId.get(),
                     request.clusterId(),
                     id,

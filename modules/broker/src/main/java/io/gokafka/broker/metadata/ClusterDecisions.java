@@ -10,14 +10,12 @@ import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.LeaderChanged;
 import io.gokafka.broker.metadata.ClusterRecord.ProducerIdsTaken;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,12 +62,11 @@ final class ClusterDecisions {
         ClusterImage image = state.view();
         ReplacementDecisions.refuseFenced(image, request);
         Optional<BrokerRegistered> present = image.broker(request.id());
-        Optional<String> fork = request.clusterId()
-                .filter(id -> present.isPresent()
-                        && ClusterGeneration.directoryInFork(id, present.get().directory())
-                                .equals(request.directory()));
-        if (fork.isPresent()) {
-            return fork(image, request, fork.get());
+        List<ClusterRecord> fork = request.clusterId()
+                .map(id -> ForkedMetadata.changes(image, id, request.directory(), request.endpoints()))
+                .orElse(List.of());
+        if (!fork.isEmpty()) {
+            return decision(fork, true);
         }
         if (present.isPresent() && !present.get().directory().equals(request.directory())) {
             throw new RequestException(
@@ -99,22 +96,6 @@ final class ClusterDecisions {
         changes.addFirst(
                 new BrokerRegistered(request.id(), number, request.directory(), request.endpoints(), draining));
         changes.addAll(0, LevelDecisions.ofNewCluster(state, request));
-        return decision(changes, true);
-    }
-
-    /** The first broker of a fork makes the metadata forget the original cluster's addresses and secret. */
-    private static Decision<Boolean> fork(ClusterImage image, JoinCluster first, String forkId) {
-        List<ClusterRecord> changes = new ArrayList<>();
-        for (BrokerRegistered member : image.brokers()) {
-            changes.add(new BrokerRegistered(
-                    member.id(),
-                    member.number(),
-                    ClusterGeneration.directoryInFork(forkId, member.directory()),
-                    member.id().equals(first.id()) ? first.endpoints() : Map.of(),
-                    member.draining()));
-        }
-        image.secret()
-                .ifPresent(_ -> changes.add(new ClusterRecord.SecretSet(ClusterSecret.random(new SecureRandom()))));
         return decision(changes, true);
     }
 

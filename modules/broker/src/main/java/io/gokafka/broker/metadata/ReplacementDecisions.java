@@ -84,7 +84,8 @@ public final class ReplacementDecisions {
                     ErrorCode.BROKER_ID_TAKEN,
                     "broker '" + broker
                             + "' has an empty data directory, but its old directory has the only replica of "
-                            + only + ". Start the broker on its old directory. If that directory is lost, delete"
+                            + only + ". Start the broker on its old directory; 'gokafka storage set-aside DIR"
+                            + " --restore NAME' takes a rejoin back. If that directory is lost, delete"
                             + " these topics, and start the broker again");
         }
         // The metadata names added replicas before they have the log. A new leader proves that they have it.

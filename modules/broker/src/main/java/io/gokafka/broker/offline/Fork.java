@@ -5,6 +5,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.datadir.Identity;
+import io.gokafka.broker.datadir.IdentityFile;
 import io.gokafka.broker.datadir.ProgressFile;
 import io.gokafka.broker.datadir.RecoveryFile;
 import java.util.Map;
@@ -42,6 +43,9 @@ public final class Fork {
                 && new ProgressFile(copy.path(), old.clusterId()).read().isEmpty()) {
             throw new ConfigException(copy.path()
                     + " is in a fork with another name, and has not run yet: use that name, or take a new copy");
+        }
+        if (!isDone) {
+            IdentityFile.write(copy.path().resolve("broker.properties.before-fork"), old);
         }
         RecoveryFile.FORK.write(copy.path(), id + " " + name);
         copy.store(new Identity(

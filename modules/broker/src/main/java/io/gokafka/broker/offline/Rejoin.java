@@ -1,15 +1,28 @@
 package io.gokafka.broker.offline;
 
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.LogId;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.StorageInspection;
+import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.IdentityFile;
+import io.gokafka.broker.datadir.OwnerOnly;
 import io.gokafka.broker.datadir.ProgressFile;
 import io.gokafka.broker.datadir.RecoveryFile;
+import io.gokafka.broker.metadata.ClusterImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,20 +43,10 @@ public final class Rejoin {
      */
     public static Path apply(StoppedBroker broker) {
         Path directory = broker.path();
-        String storage = broker.identity().storageFolder();
-        if (Files.isSymbolicLink(directory.resolve(storage))) {
-            throw new ConfigException(directory.resolve(storage) + " is a link: move its target and " + directory
-                    + " elsewhere by hand, and start the broker on an empty data directory");
-        }
+        Path storage = storageOf(broker);
         try {
-            Path place =
-                    new SetAsideFolder(directory).directory(broker.identity().directory());
-            for (String name : List.of(IDENTITY, "consensus")) {
-                if (Files.exists(directory.resolve(name))) {
-                    IdentityFile.replace(place.resolve(name), Files.readString(directory.resolve(name)));
-                }
-            }
-            move(directory.resolve(storage), place);
+            Path place = prepare(broker, storage);
+            move(storage, place);
             for (Path file : smallFiles(directory)) {
                 move(file, place);
             }
@@ -54,6 +57,113 @@ public final class Rejoin {
         } catch (IOException e) {
             throw new StorageException("the data in " + directory + " is not set aside yet: " + e, e);
         }
+    }
+
+    /** The logs of which the broker has the only replica, by its own metadata. */
+    public static List<LogId> onlyReplicas(StoppedBroker broker, StorageInspection storage) {
+        List<BrokerId> alone = List.of(broker.id());
+        Set<LogId> stored = Set.copyOf(storage.list());
+        return StoredMetadata.read(storage).state().view().topics().values().stream()
+                .flatMap(topic -> IntStream.range(0, topic.partitionCount())
+                        .filter(p -> topic.replicas(p).equals(alone)
+                                || topic.placements().get(p).from().equals(alone))
+                        .mapToObj(p -> ClusterImage.logId(topic, p)))
+                .filter(stored::contains)
+                .toList();
+    }
+
+    /**
+     * As {@link #apply}, but the broker keeps its identity and copies of some logs. Its other replicas return without a vote. So this is only for a
+     * directory that is neither fenced nor old.
+     *
+     * @param opening opens the broker's storage plugin in a folder
+     */
+    public static Path applyKeeping(StoppedBroker broker, List<LogId> logs, Function<Path, Storage> opening) {
+        if (broker.identity().peers().size() < 2) {
+            throw new ConfigException("broker '" + broker.id()
+                    + "' is the only member of its cluster, so no other broker has the metadata");
+        }
+        Path storage = storageOf(broker);
+        StorageFolder next = broker.nextFolder(broker.storage());
+        try {
+            Path target = broker.path().resolve(next.name());
+            OwnerOnly.createDirectories(target);
+            try (Storage old = opening.apply(storage);
+                    Storage fresh = opening.apply(target)) {
+                fresh.list().forEach(fresh::delete); // of a run that was interrupted
+                logs.forEach(log -> copy(log, old, fresh));
+            }
+            Path place = prepare(broker, storage);
+            broker.switchTo(broker.storage(), next);
+            move(storage, place);
+            forgetOtherDisks(new ProgressFile(broker.path(), broker.identity().clusterId()));
+            return place;
+        } catch (IOException e) {
+            throw new StorageException("the data in " + broker.path() + " is not set aside yet: " + e, e);
+        }
+    }
+
+    private static void copy(LogId log, Storage from, Storage to) {
+        try (ReplicaStore in = from.open(log, LogConfig.DEFAULT);
+                ReplicaStore out = to.open(log, LogConfig.DEFAULT)) {
+            new LogCopy(log, in, out, _ -> {}).run();
+        }
+    }
+
+    private static void forgetOtherDisks(ProgressFile file) throws IOException {
+        ProgressFile.Content stored = file.read().orElse(null);
+        if (stored != null) {
+            file.write(
+                    new ProgressFile.Content(
+                            stored.createdAt(), stored.history(), Map.of(), stored.addresses(), Set.of()),
+                    () -> {});
+        }
+    }
+
+    /**
+     * Takes an {@link #apply} back.
+     *
+     * @param place where the data was set aside
+     * @throws ConfigException when the broker runs, or has joined its cluster since
+     */
+    public static void undo(Path directory, Path place) {
+        try (StoppedBroker kept = StoppedBroker.toChange(place);
+                DataDirectory empty = DataDirectory.open(directory, kept.id())) {
+            if (empty.identity().isPresent()) {
+                throw new ConfigException(
+                        directory + " has newer data; 'gokafka storage rejoin' sets that data aside first");
+            }
+            move(place.resolve(kept.identity().storageFolder()), directory);
+            for (Path file : smallFiles(place)) {
+                move(file, directory);
+            }
+            move(place.resolve(IDENTITY), directory);
+            Folders.delete(place);
+        } catch (IOException e) {
+            throw new StorageException("the data in " + place + " is not restored yet: " + e, e);
+        }
+    }
+
+    private static Path storageOf(StoppedBroker broker) {
+        Path storage = broker.path().resolve(broker.identity().storageFolder());
+        if (Files.isSymbolicLink(storage)) {
+            throw new ConfigException(storage + " is a link: move its target and " + broker.path()
+                    + " elsewhere by hand, and start the broker on an empty data directory");
+        }
+        return storage;
+    }
+
+    /** An interrupted run has moved the storage already, and its place is used again. */
+    private static Path prepare(StoppedBroker broker, Path storage) throws IOException {
+        Path place =
+                new SetAsideFolder(broker.path()).directory(broker.identity().directory(), Files.exists(storage));
+        for (String name : List.of(IDENTITY, "consensus")) {
+            if (Files.exists(broker.path().resolve(name))) {
+                IdentityFile.replace(
+                        place.resolve(name), Files.readString(broker.path().resolve(name)));
+            }
+        }
+        return place;
     }
 
     private static List<Path> smallFiles(Path directory) {

@@ -33,6 +33,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
@@ -200,10 +201,15 @@ public final class SetAsideFolder {
         }
     }
 
-    /** Makes the place for a whole data directory, unless the place is there. */
-    Path directory(UUID id) throws IOException {
+    /** A new place for a whole data directory, or else the latest place for this id. */
+    Path directory(UUID id, boolean isNew) throws IOException {
         create();
-        Path place = folder.resolve(id + Kind.DIRECTORY.suffix());
+        IntFunction<Path> numbered = number -> folder.resolve(id + "-" + number + Kind.DIRECTORY.suffix());
+        int free = 1;
+        while (Files.exists(numbered.apply(free))) {
+            free++;
+        }
+        Path place = numbered.apply(isNew ? free : Math.max(1, free - 1));
         OwnerOnly.createDirectories(place);
         IdentityFile.syncDirectory(folder);
         return place;

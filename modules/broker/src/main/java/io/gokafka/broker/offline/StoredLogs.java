@@ -10,6 +10,7 @@ import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.support.SnapshotCheck;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ForkedMetadata;
 import io.gokafka.broker.offline.Survivor.LogEnd;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,6 +27,7 @@ record StoredLogs(Survivor survivor, StoredMetadata metadata, Set<LogId> damaged
 
     static StoredLogs read(Identity identity, StorageInspection storage) {
         StoredMetadata metadata = StoredMetadata.read(storage);
+        ForkedMetadata.apply(metadata.state(), identity.clusterId(), identity.directory());
         ClusterImage image = metadata.state().view();
         Map<LogId, LogEnd> logs = new HashMap<>();
         Set<LogId> damaged = new TreeSet<>();

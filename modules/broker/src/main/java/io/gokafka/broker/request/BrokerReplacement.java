@@ -39,10 +39,12 @@ final class BrokerReplacement {
     private final ClusterMetadata metadata;
     private final ClusterDirectory directory;
     private final Peers peers;
+    private final boolean canRecover;
     private final Majorities majorities;
     private final Map<BrokerId, Absence> absences = new ConcurrentHashMap<>();
 
-    BrokerReplacement(KernelServices kernel) {
+    BrokerReplacement(KernelServices kernel, boolean canRecover) {
+        this.canRecover = canRecover;
         this.metadata = kernel.metadata();
         this.directory = kernel.directory();
         this.peers = kernel.peers();
@@ -63,7 +65,7 @@ final class BrokerReplacement {
                     && !member.endpoints().equals(request.endpoints())) {
                 Optional<DescribeFounding.Founder> other =
                         processAt(member).filter(found -> !found.endpoints().equals(request.endpoints()));
-                check(new Applicant.Successor(member.id(), runsAt(member, other), false, false, List.of()));
+                check(new Applicant.Successor(member.id(), runsAt(member, other), false, false, List.of(), canRecover));
             }
             return metadata.join(request);
         } catch (InterruptedException e) {
@@ -75,7 +77,8 @@ final class BrokerReplacement {
     private CompletableFuture<Long> replace(BrokerRegistered member, JoinCluster request) throws InterruptedException {
         checkStopped(member, request);
         ReplacementDecisions.refuseLossOfOnlyReplicas(metadata.image(), member.id());
-        check(new Applicant.Successor(member.id(), Optional.empty(), false, false, majorities.needing(member.id())));
+        check(new Applicant.Successor(
+                member.id(), Optional.empty(), false, false, majorities.needing(member.id()), canRecover));
         return metadata.replace(request, member.directory()).thenApply(index -> {
             absences.remove(member.id());
             LOG.log(
@@ -98,7 +101,12 @@ final class BrokerReplacement {
                 .filter(found -> found.directory().equals(request.directory()))
                 .isPresent();
         check(new Applicant.Successor(
-                member.id(), runsAt, isConnected, !hasTakenItsAddress && !isAbsentLongEnough(member.id()), List.of()));
+                member.id(),
+                runsAt,
+                isConnected,
+                !hasTakenItsAddress && !isAbsentLongEnough(member.id()),
+                List.of(),
+                canRecover));
     }
 
     private static void check(Applicant.Successor successor) {

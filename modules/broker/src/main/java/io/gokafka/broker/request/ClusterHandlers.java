@@ -38,14 +38,14 @@ final class ClusterHandlers {
     private final ClusterDirectory directory;
     private final String consensus;
 
-    ClusterHandlers(KernelServices kernel, BrokerRemoval removal, String consensus) {
-        this.consensus = consensus;
+    ClusterHandlers(KernelServices kernel, BrokerRemoval removal, ConsensusLimits consensus) {
+        this.consensus = consensus.name();
         this.metadata = kernel.metadata();
         this.leader = kernel.leader();
         this.creation = kernel.topicCreation();
         this.internalTopics = kernel.internalTopics();
         this.removal = removal;
-        this.replacement = new BrokerReplacement(kernel);
+        this.replacement = new BrokerReplacement(kernel, consensus.leadsAlone());
         this.directory = kernel.directory();
     }
 

@@ -60,7 +60,7 @@ public final class RequestHandlers {
         router.addBlocking(DescribeLeaders.class, new DescribeLeadersHandler(kernel.metadata(), kernel.hosted()));
         router.add(DescribeConfig.class, new ConfigDescription(kernel.self(), kernel.metadata(), settings));
         router.add(InitProducer.class, kernel.producerIds());
-        new ClusterHandlers(kernel, removal, consensus.name()).addTo(router);
+        new ClusterHandlers(kernel, removal, consensus).addTo(router);
         new ThrottleHandlers(
                         kernel.metadata(), kernel.leader(), settings.settings().get(LimitKeys.MOVE_RATE), consensus)
                 .addTo(router);

@@ -171,7 +171,8 @@ final class UncleanElection {
                 directory.awaitLeader(topic.name(), partition, broker, SEEN_WITHIN);
                 return Optional.of(elected);
             } catch (RequestException e) {
-                if (e.code() == ErrorCode.ELECTION_NOT_NEEDED) {
+                if (e.code() == ErrorCode.ELECTION_NOT_NEEDED
+                        || (e.code() == ErrorCode.INVALID_REQUEST && !request.acceptsLoss())) {
                     throw e;
                 }
                 if (e.code() == ErrorCode.STORAGE_ERROR) {
@@ -207,6 +208,9 @@ final class UncleanElection {
             }
             return new ElectLeader.Result();
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof ConsensusException.Indeterminate unproven && !request.acceptsLoss()) {
+                throw new RequestException(ErrorCode.INVALID_REQUEST, String.valueOf(unproven.getMessage()));
+            }
             if (e.getCause() instanceof ConsensusException refused) {
                 throw notAvailable(String.valueOf(refused.getMessage()));
             }

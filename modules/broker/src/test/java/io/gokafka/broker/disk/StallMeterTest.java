@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.request.BrokerReport.DiskState;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class StallMeterTest {
@@ -11,9 +12,9 @@ final class StallMeterTest {
 
     private DiskState after(int seconds) {
         for (long tick = 1; tick < Duration.ofSeconds(seconds).dividedBy(StallMeter.TICK); tick++) {
-            meter.tick();
+            meter.tick(0);
         }
-        return meter.tick();
+        return meter.tick(0);
     }
 
     @Test
@@ -35,5 +36,17 @@ final class StallMeterTest {
             meter.writing(false);
             assertEquals(DiskState.SLOW, after(1));
         }
+    }
+
+    @Test
+    void stalledStorageCountsBesideAQuickProbe() {
+        DiskCalls calls = new DiskCalls();
+        assertEquals(
+                DiskState.STALLED,
+                calls.run(() -> Stream.generate(() -> meter.tick(calls.tick()))
+                        .limit(13)
+                        .toList()
+                        .getLast()));
+        assertEquals(0, calls.tick());
     }
 }

@@ -96,10 +96,10 @@ public final class BrokerWorld implements AutoCloseable {
             "share-topic-partitions", "1",
             "transactions-topic-partitions", "2"));
 
-    /** What the broker's parts run on; a test may look into them. */
     /** What the leaders of other brokers answer. At first they are of an earlier version. */
     public volatile PartitionLeaders leaders = (keys, _, _) -> new PartitionLeaders.Answers(Map.of(), Set.copyOf(keys));
 
+    /** What the broker's parts run on; a test may look into them. */
     public final FakeConsensus consensus = new FakeConsensus(SELF, true);
 
     /** What the broker keeps. */

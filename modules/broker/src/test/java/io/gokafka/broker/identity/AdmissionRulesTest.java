@@ -180,9 +180,10 @@ final class AdmissionRulesTest {
     @Test
     void emptyDiskWaitsWhileAPartitionNeedsTheOldOne() {
         assertEquals(
-                Optional.empty(), AdmissionRules.decide(new Successor(A, Optional.empty(), false, false, List.of())));
-        Objection objection = AdmissionRules.decide(
-                        new Successor(A, Optional.empty(), false, false, List.of(new TopicPartition("orders", 0))))
+                Optional.empty(),
+                AdmissionRules.decide(new Successor(A, Optional.empty(), false, false, List.of(), true)));
+        Objection objection = AdmissionRules.decide(new Successor(
+                        A, Optional.empty(), false, false, List.of(new TopicPartition("orders", 0)), true))
                 .orElseThrow();
         assertFalse(objection.isFinal());
         assertTrue(objection.message().endsWith("gokafka topics recover orders"), objection::message);

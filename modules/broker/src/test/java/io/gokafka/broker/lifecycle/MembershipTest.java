@@ -65,8 +65,8 @@ final class MembershipTest {
             directory.store(noted);
             consensus.group(LogId.CLUSTER).follow(Optional.of(OTHER));
             MetadataLeader way = new MetadataLeader(SELF, metadata, new Peers("grpc", leader, metadata::image));
-            try (Membership member =
-                    new Membership(directory, ENDPOINTS, metadata, consensus, way, Optional.empty(), Map::of)) {
+            try (Membership member = new Membership(
+                    directory, ENDPOINTS, metadata, consensus, way, Optional.empty(), Map::of, Map.of())) {
                 Await.until("a pass was made", () -> leader.asked.get() > 1);
                 assertEquals(noted, stored());
                 leader.answers = true;

@@ -173,7 +173,7 @@ final class Notes {
                 """;
             case "storage fork" -> """
                 For a restore drill, or a test cluster with real data. DIR is a copy, and cannot return to the original cluster
-                afterwards. Run the same command on the copy of each broker, as the broker's user. Then start the copies.
+                after a start. Run the same command on the copy of each broker, as the broker's user. Then start the copies.
 
                   gokafka storage fork ./copy/node1 --raft-peers node1@test1:19092,node2@test2:19092,node3@test3:19092
 

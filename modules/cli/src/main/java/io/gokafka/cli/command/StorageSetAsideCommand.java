@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.LogId;
 import io.gokafka.broker.offline.LogName;
+import io.gokafka.broker.offline.Rejoin;
 import io.gokafka.broker.offline.SetAsideFolder;
 import io.gokafka.broker.offline.SetAsideFolder.Item;
 import io.gokafka.broker.offline.SetAsideFolder.Kind;
@@ -18,6 +19,8 @@ import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, reads and deletes what a broker has set aside. The broker may run. */
@@ -32,14 +35,21 @@ final class StorageSetAsideCommand implements Command {
             description = "Delete this item for good; 'all' deletes every item")
     private @Nullable String delete;
 
+    @Parameter(
+            names = "--restore",
+            order = 3,
+            placeholder = "NAME",
+            description = "Take back the 'storage rejoin' that made this item")
+    private @Nullable String restore;
+
     @ParametersDelegate
     private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {
         Path directory = StorageOptions.directory(invocation);
-        if (read != null && delete != null) {
-            throw CliException.usage("--read and --delete exclude each other");
+        if (Stream.of(read, delete, restore).filter(Objects::nonNull).count() > 1) {
+            throw CliException.usage("--read, --delete and --restore exclude each other");
         }
         SetAsideFolder folder = new SetAsideFolder(directory);
         List<Item> items = folder.list();
@@ -49,6 +59,9 @@ final class StorageSetAsideCommand implements Command {
         }
         if (read != null) {
             read(invocation, directory, folder, named(read, items));
+        } else if (restore != null) {
+            Rejoin.undo(directory, named(restore, items).path());
+            invocation.terminal().err().println("restored " + restore);
         } else if (delete != null) {
             (delete.equals("all") ? items : List.of(named(delete, items)))
                     .forEach(item -> delete(invocation, folder, item));

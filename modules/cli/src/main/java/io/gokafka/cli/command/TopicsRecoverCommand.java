@@ -84,6 +84,9 @@ final class TopicsRecoverCommand implements Command {
                     ? Optional.of(new Outcome(partition, ""))
                     : Optional.empty();
         } catch (RequestException | OperationTimeoutException e) {
+            if (e instanceof RequestException refusal && refusal.code() == ErrorCode.UNSUPPORTED && !acceptLoss) {
+                throw refusal;
+            }
             return Optional.of(new Outcome(partition, String.valueOf(e.getMessage())));
         }
     }

@@ -182,7 +182,7 @@ final class LogState implements AppendCheck.LogView {
                 ? new ConsensusException.Diverged(what + ": the group has gone on without it")
                 : new InvariantBroken(what
                         + ": other replicas have lost what was committed; this one stops. To follow the others and keep this log,"
-                        + " stop the broker, and run 'gokafka storage rejoin' on its data directory");
+                        + " stop the broker, and run 'gokafka storage rejoin DIR --keep-only-replicas'");
     }
 
     void dropPrefix(long firstIndex) {

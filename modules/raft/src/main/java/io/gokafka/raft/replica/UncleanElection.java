@@ -141,9 +141,7 @@ final class UncleanElection {
             // Whoever missed this replica meanwhile may lead by now.
             return Optional.of("the replica was held up, and what it heard is old; try again");
         }
-        return ending.acceptsLoss() || hasAllCommitted(ending.responses())
-                ? Optional.empty()
-                : Optional.of("only the missing replicas may have the last acknowledged records");
+        return Optional.empty();
     }
 
     /**
@@ -168,6 +166,12 @@ final class UncleanElection {
     }
 
     private void decide(Inquiry ending) {
+        if (!ending.acceptsLoss() && !hasAllCommitted(ending.responses())) {
+            ending.done()
+                    .completeExceptionally(new ConsensusException.Indeterminate(
+                            "only the missing replicas may have the last acknowledged records"));
+            return;
+        }
         BrokerId leader = leader(ending.responses());
         if (leader.equals(context.self())) {
             // A replica that has lost its vote answers with term 0, whatever its log has.

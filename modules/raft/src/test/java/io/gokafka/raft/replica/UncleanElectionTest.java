@@ -49,6 +49,28 @@ class UncleanElectionTest {
     }
 
     @Test
+    void oneOfThreeVotersDoesNotLeadUnlessLossIsAccepted() {
+        CompletableFuture<BrokerId> leader = bench.replica().leadAloneWithoutLoss(List.of(ME));
+        bench.pass(LONG);
+        assertInstanceOf(ConsensusException.Indeterminate.class, leader.exceptionNow());
+        assertFalse(bench.replica().status().isLeader());
+    }
+
+    @Test
+    void oneOfTwoVotersHasAllUnlessItIsBlankOrHasVotedSince() {
+        assertTrue(oneOfTwoHasAll(1, Verdict.GRANTED));
+        assertFalse(oneOfTwoHasAll(1, Verdict.BLANK));
+        assertFalse(oneOfTwoHasAll(2, Verdict.GRANTED));
+    }
+
+    private static boolean oneOfTwoHasAll(long term, Verdict verdict) {
+        return UncleanElection.hasAllCommitted(Map.of(
+                ME,
+                new RaftMessage.VoteResponse(
+                        term, term + 1, Kind.PRE_VOTE, verdict, new LogEnd(1, 5), List.of(ME, B), Optional.empty())));
+    }
+
+    @Test
     void itsTermIsNewToAllWhoAnswer() {
         bench.reachable = List.of(ME, B);
         CompletableFuture<BrokerId> leader = bench.replica().leadAlone(List.of(ME, B));

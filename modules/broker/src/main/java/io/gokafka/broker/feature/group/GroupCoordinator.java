@@ -30,6 +30,7 @@ import io.gokafka.broker.feature.group.consumer.HeartbeatTimes;
 import io.gokafka.broker.feature.group.consumer.MembershipDecisions;
 import io.gokafka.broker.feature.group.share.ShareDecisions;
 import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.feature.group.state.PartitionSets;
@@ -273,6 +274,11 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     /** Reads offsets. */
     public CompletableFuture<FetchOffsets.Result> fetch(FetchOffsets request) {
         return query(request.group(), group -> offsets.fetch(group, request));
+    }
+
+    /** Stores what a function would change in each group. Does not wait; the caller repeats the call. */
+    void repair(Function<Group, List<GroupRecord>> changes) {
+        maintenance.repair(changes);
     }
 
     /** Forgets offsets. Fails with {@code UNKNOWN_GROUP}, or {@code GROUP_NOT_EMPTY} when it is not known what is read. */

@@ -77,6 +77,8 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
                 new RecoveredOffsets(kernel.self(), kernel.metadata()::image, kernel.partitionLeaders());
         new GroupHandlers(kernel.metadata(), coordinators, kernel.topicCreation(), shares, recovered)
                 .addTo(context.requests());
+        context.addJob(Worker.of(
+                "recovered-offsets", RecoveredOffsets.INTERVAL, () -> recovered.storeAll(coordinators.leading())));
         new GroupConfigHandlers(kernel.metadata(), kernel.leader(), settings).addTo(context.requests());
         context.find(TransactionOutcomes.class).ifPresent(outcomes -> {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);

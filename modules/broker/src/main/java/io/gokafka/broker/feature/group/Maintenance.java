@@ -5,6 +5,7 @@ import io.gokafka.broker.coordinator.CoordinatorErrors;
 import io.gokafka.broker.coordinator.LeaderTask;
 import io.gokafka.broker.feature.group.consumer.MembershipDecisions;
 import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
@@ -85,6 +86,17 @@ final class Maintenance {
     private CompletableFuture<Void> maintainAll() {
         membersDue.set(clock.deadline(MEMBERS_INTERVAL));
         return maintainMembers().thenCompose(done -> keepOffsets());
+    }
+
+    /** See {@link GroupCoordinator#repair}. */
+    void repair(Function<Group, List<GroupRecord>> changes) {
+        var _ = operations
+                .readUnconfirmed(
+                        state -> names(state, group -> !changes.apply(group).isEmpty()))
+                .thenCompose(due -> all(
+                        due,
+                        name -> writer.decide(name, group -> new Outcome<>(changes.apply(group), true))
+                                .thenAccept(_ -> {})));
     }
 
     /** Leadership has changed: the next run does not wait for a run of the last term. */

@@ -8,9 +8,15 @@ import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupRecord;
+import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.peer.PartitionLeaders;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Takes a committed offset back to where its partition went on after a recovery. New records get the offsets of lost records, so a group that had
@@ -27,6 +34,11 @@ import java.util.function.Supplier;
  * <p>Threading: safe for use by several threads. A partition that was never recovered costs one look at the metadata.
  */
 final class RecoveredOffsets {
+    static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /** Offsets have notes of up to 12 KiB, and what is appended at once stays below 1 MiB. */
+    private static final int MAX_AT_ONCE = 50;
+
     /** What a partition's leader has said when the metadata had this term. */
     private record Known(long term, List<DescribeLeaders.Recovery> recoveries) {}
 
@@ -69,6 +81,32 @@ final class RecoveredOffsets {
                     return new FetchOffsets.Result(offsets, stored.unstable());
                 },
                 Thread::startVirtualThread);
+    }
+
+    /** Stores the corrections, because retention deletes the entry that shows a recovery. Blocks. */
+    void storeAll(Collection<GroupCoordinator> coordinators) {
+        ClusterImage image = metadata.get();
+        Set<PartitionKey> recovered = image.leaders().keySet().stream()
+                .filter(key -> ReplicaGroup.wasLedAloneBetween(0, termOf(key, image)))
+                .collect(Collectors.toSet());
+        if (!recovered.isEmpty() && !coordinators.isEmpty()) {
+            learn(recovered, image);
+            coordinators.forEach(coordinator -> coordinator.repair(group -> corrections(group, image)));
+        }
+    }
+
+    private List<GroupRecord> corrections(Group group, ClusterImage image) {
+        List<GroupRecord> changes = new ArrayList<>();
+        group.offsets()
+                .forEach((name, stored) -> stored.topic()
+                        .flatMap(topic -> current(new PartitionKey(topic.id(), name.partition()), image))
+                        .map(recoveries -> rewind(stored.offset(), recoveries))
+                        .filter(offset -> !offset.equals(stored.offset())
+                                && !group.pending().has(name)
+                                && changes.size() < MAX_AT_ONCE)
+                        .ifPresent(offset -> changes.add(new GroupRecord.Offset(
+                                group.name(), name, Optional.of(new StoredOffset(offset, stored.topic()))))));
+        return changes;
     }
 
     /** Many clients commit no term, so the time of the commit decides. Pure. */

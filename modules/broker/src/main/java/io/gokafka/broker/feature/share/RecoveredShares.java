@@ -1,13 +1,17 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareState;
+import io.gokafka.api.storage.LogBounds;
+import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Recoveries;
 import io.gokafka.broker.text.Printable;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,8 +26,7 @@ final class RecoveredShares {
 
     /** Asks nobody for a partition that was never recovered. Blocks. */
     static void rewind(ShareState.Key key, HostedPartition hosted, BrokerCalls calls) throws InterruptedException {
-        List<DescribeLeaders.Recovery> recoveries =
-                Recoveries.in(hosted.replica().log());
+        List<DescribeLeaders.Recovery> recoveries = recoveries(hosted.replica().log());
         if (recoveries.isEmpty()) {
             return;
         }
@@ -44,11 +47,23 @@ final class RecoveredShares {
         }
     }
 
+    /** Retention may have deleted the entry that shows a recovery. All records are new then for a state from far earlier terms. */
+    private static List<DescribeLeaders.Recovery> recoveries(PartitionLog log) {
+        List<DescribeLeaders.Recovery> recoveries = new ArrayList<>(Recoveries.in(log));
+        LogBounds bounds = log.bounds();
+        long lastDeleted = log.termAt(bounds.firstIndex() - 1);
+        if (ReplicaGroup.wasLedAloneBetween(0, lastDeleted)) {
+            recoveries.addFirst(new DescribeLeaders.Recovery(lastDeleted, bounds.startOffset(), 0));
+        }
+        return recoveries;
+    }
+
     /** The first new record, or an earlier unfinished one. Term 0 is that of a reset, which an operator may have made since. Pure. */
     static Optional<Long> newStart(ShareState state, List<DescribeLeaders.Recovery> recoveries) {
         return recoveries.stream()
-                .filter(recovery ->
-                        state.term() > 0 && state.term() < recovery.term() && state.endOffset() > recovery.offset())
+                .filter(recovery -> state.term() > 0
+                        && ReplicaGroup.wasLedAloneBetween(state.term(), recovery.term())
+                        && state.endOffset() > recovery.offset())
                 .findFirst()
                 .map(recovery -> state.ranges().stream()
                         .filter(range -> range.stage() == ShareState.Stage.AVAILABLE)

@@ -131,7 +131,7 @@ final class GuardedFollower extends Follower {
             throw new IllegalStateException("the log of the leader of term " + raft.currentTerm() + " differs at index "
                     + conflict + " from this replica's log, which is committed up to " + log.commitIndex()
                     + ": other replicas have lost committed entries. To follow the others and keep this log,"
-                    + " stop the broker, and run 'gokafka storage rejoin' on its data directory");
+                    + " stop the broker, and run 'gokafka storage rejoin DIR --keep-only-replicas'");
         }
     }
 
