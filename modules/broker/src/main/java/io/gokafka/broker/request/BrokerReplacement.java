@@ -79,6 +79,8 @@ final class BrokerReplacement {
         ReplacementDecisions.refuseLossOfOnlyReplicas(metadata.image(), member.id());
         check(new Applicant.Successor(
                 member.id(), Optional.empty(), false, false, majorities.needing(member.id()), canRecover));
+        // The leaders may have taken seconds to answer, in which the operator may have brought the volume back.
+        checkStopped(member, request);
         return metadata.replace(request, member.directory()).thenApply(index -> {
             absences.remove(member.id());
             LOG.log(
