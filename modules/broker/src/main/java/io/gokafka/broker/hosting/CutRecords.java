@@ -58,10 +58,10 @@ public record CutRecords(SetAsideFolder folder, long maxBytes, InstantSource clo
                     clock.instant());
             LOG.log(
                     Level.INFO,
-                    "the leader of {0} lacks records of this replica; the last {1} bytes are set aside in {2}",
+                    "the leader of {0} lacks records of this replica; the last {1} bytes are set aside as {2}",
                     id,
                     Long.toString(bytes),
-                    file);
+                    file.getFileName());
         }
     }
 
