@@ -115,7 +115,7 @@ final class TransactionalClient {
                 .setPartitions(List.of(new TxnOffsetCommitRequestPartition()
                         .setPartitionIndex(partition.partition())
                         // Without a member, the offset is a transaction's number, which no recovery may take back.
-                        .setCommittedLeaderEpoch(member.generation() < 0 ? Integer.MAX_VALUE : -1)
+                        .setCommittedLeaderEpoch(member.epoch() < 0 ? Integer.MAX_VALUE : -1)
                         .setCommittedOffset(offset)));
         TxnOffsetCommitRequestData request = new TxnOffsetCommitRequestData()
                 .setTransactionalId(id)
