@@ -17,6 +17,12 @@
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-api</artifactId>
     </dependency>
+    <!-- A topic's compression.type makes the broker compress what this client has produced. -->
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-compression</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-transport-grpc</artifactId>

@@ -66,7 +66,7 @@ thin "$work"/boot/lz4-java-*.jar drop # of lz4, plain Java is used
   --module-path "${jmods:+$jmods:}$work/boot" \
   --add-modules "$jdk,io.gokafka.cli,io.gokafka.compression,org.slf4j.jul" \
   --no-header-files --no-man-pages --exclude-files='**.debuginfo,**.diz' $zip \
-  --add-options="--add-modules=ALL-SYSTEM --enable-native-access=io.gokafka.broker,com.github.luben.zstd_jni,org.xerial.snappy --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -Djgroups.use.jdk_logger=true${native:+ -Dorg.xerial.snappy.use.systemlib=true}" \
+  --add-options="--add-modules=ALL-SYSTEM --enable-native-access=io.gokafka.broker,com.github.luben.zstd_jni,org.xerial.snappy,org.lz4.java --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders -Djgroups.use.jdk_logger=true${native:+ -Dorg.xerial.snappy.use.systemlib=true}" \
   --output "$image" || {
   [ -d "${jmods:-$JAVA_HOME/jmods}" ] ||
     echo "gokafka: $JAVA_HOME has no jmods. Fedora, RHEL and openSUSE have them in the package java-25-openjdk-jmods." >&2

@@ -137,6 +137,12 @@ const scenarios = {
     await type('Value', '7654321\n');
     await see('7654321');
     await inspect('settings');
+    await use('link', 'Brokers');
+    await use('link', 'Settings of the cluster');
+    await type('Find a setting', 'num.io');
+    await use('button', 'Change num.io.threads');
+    await type('Value', '9\n');
+    await see('set for the cluster');
   },
 
   async brokers(topic) {

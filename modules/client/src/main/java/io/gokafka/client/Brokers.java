@@ -2,9 +2,13 @@ package io.gokafka.client;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterThrottle;
+import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.DescribeBroker;
+import io.gokafka.api.request.DescribeBrokerConfig;
+import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeThrottles;
@@ -117,6 +121,25 @@ public final class Brokers {
      */
     public RaiseFeatureLevel.Result raiseFeatureLevel(OptionalInt level, boolean validateOnly) {
         return caller.ask(new RaiseFeatureLevel(level, validateOnly));
+    }
+
+    /**
+     * The settings that can change while brokers run, each with its source.
+     *
+     * @param broker a running broker; empty for the values of a broker without values of its own
+     */
+    public List<DescribeConfig.Entry> settings(Optional<BrokerId> broker) {
+        return caller.ask(new DescribeBrokerConfig(broker)).entries();
+    }
+
+    /**
+     * Changes those settings; see {@link AlterBrokerConfig} for the errors.
+     *
+     * @param broker empty for the whole cluster
+     * @param validateOnly only say whether it could be done
+     */
+    public void alterSettings(Optional<BrokerId> broker, List<AlterTopicConfig.Change> changes, boolean validateOnly) {
+        caller.ask(new AlterBrokerConfig(broker, changes, false, validateOnly));
     }
 
     /** How fast brokers may copy partitions to new replicas. */

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reads records, either of partitions that it is given or as a member of a group that shares out the partitions of topics.
@@ -114,6 +115,11 @@ public interface Consumer extends AutoCloseable {
      * @throws OperationTimeoutException when it could not be found out
      */
     long position(TopicPartition partition);
+
+    /** The {@link #position} of each assigned partition whose position is known. gokafka's consumer does not wait here. */
+    default Map<TopicPartition, Long> knownPositions() {
+        return assignment().stream().collect(Collectors.toMap(partition -> partition, this::position));
+    }
 
     /**
      * Commits if it does so by itself, leaves the group, and ends; takes a few seconds at most. Failures are not reported: the

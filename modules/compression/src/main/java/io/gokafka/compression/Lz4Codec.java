@@ -5,6 +5,7 @@ import io.gokafka.api.record.StreamCodec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Arrays;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4FrameInputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream;
@@ -18,7 +19,11 @@ import net.jpountz.xxhash.XXHashFactory;
  * @see <a href="https://github.com/lz4/lz4/blob/dev/doc/lz4_Frame_format.md">LZ4 frame format</a>
  */
 public final class Lz4Codec extends StreamCodec {
+    private static final byte[] MAGIC = {0x04, 0x22, 0x4d, 0x18};
     private static final long SIZE_IS_NOT_WRITTEN = -1;
+
+    /** Kafka's default level stands for the fast compressor, and each other level for the high compressor. */
+    private static final int FAST_LEVEL = 9;
 
     private final LZ4Factory blocks = LZ4Factory.safeInstance();
     private final XXHashFactory hashes = XXHashFactory.safeInstance();
@@ -30,6 +35,12 @@ public final class Lz4Codec extends StreamCodec {
 
     @Override
     protected InputStream decompressing(InputStream compressed) throws IOException {
+        // The library would pass over a skippable frame, at which Kafka's clients stop.
+        compressed.mark(MAGIC.length);
+        if (!Arrays.equals(MAGIC, compressed.readNBytes(MAGIC.length))) {
+            throw new IOException("it does not begin with a frame");
+        }
+        compressed.reset();
         // As Kafka does: each frame takes up to 8 MiB, and the shortest one has 11 bytes.
         boolean readSingleFrame = true;
         return new LZ4FrameInputStream(compressed, blocks.safeDecompressor(), hashes.hash32(), readSingleFrame);
@@ -37,11 +48,16 @@ public final class Lz4Codec extends StreamCodec {
 
     @Override
     protected OutputStream compressing(OutputStream compressed) throws IOException {
+        return compressing(compressed, FAST_LEVEL);
+    }
+
+    @Override
+    protected OutputStream compressing(OutputStream compressed, int level) throws IOException {
         return new LZ4FrameOutputStream(
                 compressed,
                 BLOCKSIZE.SIZE_64KB,
                 SIZE_IS_NOT_WRITTEN,
-                blocks.fastCompressor(),
+                level == FAST_LEVEL ? blocks.fastCompressor() : blocks.highCompressor(level),
                 hashes.hash32(),
                 FLG.Bits.BLOCK_INDEPENDENCE);
     }

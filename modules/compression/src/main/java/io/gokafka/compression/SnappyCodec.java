@@ -109,7 +109,7 @@ public final class SnappyCodec implements RecordCodec {
             sum += size;
         }
         if (sum > maxBytes) {
-            throw new InvalidBatchException("batch unfolds to more than " + maxBytes + " bytes");
+            throw new InvalidBatchException.TooLarge(maxBytes);
         }
         return (int) sum;
     }

@@ -1,5 +1,6 @@
 package io.gokafka.compression;
 
+import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
@@ -14,6 +15,11 @@ import java.io.OutputStream;
  * window that the sender chose and the data fills it; it accepts no larger one.
  */
 public final class ZstdCodec extends StreamCodec {
+    /** Higher levels would choose a larger window, and take up to 800 MiB outside of the heap. */
+    private static final int MAX_LEVEL_WITH_OWN_WINDOW = 8;
+
+    private static final int MAX_WINDOW_LOG = 21;
+
     /** For {@link java.util.ServiceLoader}. */
     public ZstdCodec() {
         super(Compression.ZSTD);
@@ -21,11 +27,20 @@ public final class ZstdCodec extends StreamCodec {
 
     @Override
     protected InputStream decompressing(InputStream compressed) throws IOException {
-        return new ZstdInputStreamNoFinalizer(compressed);
+        return new ZstdInputStreamNoFinalizer(compressed, RecyclingBufferPool.INSTANCE);
     }
 
     @Override
     protected OutputStream compressing(OutputStream compressed) throws IOException {
-        return new ZstdOutputStreamNoFinalizer(compressed, Zstd.defaultCompressionLevel());
+        return compressing(compressed, Zstd.defaultCompressionLevel());
+    }
+
+    @Override
+    protected OutputStream compressing(OutputStream compressed, int level) throws IOException {
+        ZstdOutputStreamNoFinalizer out =
+                new ZstdOutputStreamNoFinalizer(compressed, RecyclingBufferPool.INSTANCE, level);
+        return level <= MAX_LEVEL_WITH_OWN_WINDOW
+                ? out
+                : out.setWindowLog(MAX_WINDOW_LOG).setHashLog(MAX_WINDOW_LOG).setChainLog(MAX_WINDOW_LOG);
     }
 }

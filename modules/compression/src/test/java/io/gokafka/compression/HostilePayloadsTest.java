@@ -82,7 +82,8 @@ class HostilePayloadsTest {
             InvalidBatchException refused = assertThrows(
                     InvalidBatchException.class, () -> RecordCodecs.decompress(compression, bomb.duplicate(), max));
             assertTrue(
-                    String.valueOf(refused.getMessage()).contains("unfolds to more than " + max), refused.toString());
+                    String.valueOf(refused.getMessage()).contains("decompresses to more than " + max),
+                    refused.toString());
         }
     }
 

@@ -67,14 +67,14 @@ public final class FilteredBatch {
         return sealed(out);
     }
 
-    private static ByteBuffer withHeaderOf(RecordBatch batch, ByteBuffer payload) {
+    static ByteBuffer withHeaderOf(RecordBatch batch, ByteBuffer payload) {
         ByteBuffer out = ByteBuffer.allocate(RecordBatch.HEADER_SIZE + payload.remaining());
         out.put(batch.buffer().limit(RecordBatch.HEADER_SIZE)).put(payload).flip();
         out.putInt(BatchLayout.LENGTH, out.limit() - BatchLayout.LENGTH_OVERHEAD);
         return out;
     }
 
-    private static RecordBatch sealed(ByteBuffer out) {
+    static RecordBatch sealed(ByteBuffer out) {
         RecordBatch batch = RecordBatch.at(out);
         batch.seal();
         return batch;

@@ -47,4 +47,16 @@ final class GzipCodec extends StreamCodec {
     protected OutputStream compressing(OutputStream compressed) throws IOException {
         return new GZIPOutputStream(compressed, BUFFER);
     }
+
+    @Override
+    protected OutputStream compressing(OutputStream compressed, int level) throws IOException {
+        return new LevelStream(compressed, level);
+    }
+
+    private static final class LevelStream extends GZIPOutputStream {
+        LevelStream(OutputStream compressed, int level) throws IOException {
+            super(compressed, BUFFER);
+            def.setLevel(level);
+        }
+    }
 }

@@ -19,8 +19,13 @@ public final class MaxTimestamp {
         for (RawRecord record : records) {
             highest = Math.max(highest, record.timestamp());
         }
+        set(batch, highest);
+        return highest;
+    }
+
+    /** The same with a timestamp that the caller has found, in milliseconds since 1970. */
+    public static void set(RecordBatch batch, long highest) {
         batch.buffer().putLong(BatchLayout.MAX_TIMESTAMP, highest);
         batch.seal();
-        return highest;
     }
 }

@@ -47,6 +47,14 @@ public final class RawRecords implements Iterable<RawRecord> {
         return new RawRecords(batch, records);
     }
 
+    RecordBatch batch() {
+        return batch;
+    }
+
+    ByteBuffer bytes() {
+        return records.duplicate();
+    }
+
     /** How many there are. */
     public int count() {
         return batch.recordCount();

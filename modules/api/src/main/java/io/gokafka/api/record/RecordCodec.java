@@ -36,4 +36,13 @@ public interface RecordCodec {
      * @return the payload, from position to limit; it may share the bytes of the records
      */
     ByteBuffer compress(ByteBuffer records);
+
+    /**
+     * Compresses as {@link #compress(ByteBuffer)} does, at a level. A codec without levels ignores the level.
+     *
+     * @param level as in Kafka's {@code compression.gzip.level}, {@code compression.lz4.level} or {@code compression.zstd.level}
+     */
+    default ByteBuffer compress(ByteBuffer records, int level) {
+        return compress(records);
+    }
 }

@@ -54,6 +54,14 @@ public final class RecordCodecs {
         return payload.asReadOnlyBuffer();
     }
 
+    /** The same at a level; see {@link RecordCodec#compress(ByteBuffer, int)}. */
+    public static ByteBuffer compress(Compression compression, ByteBuffer records, int level) {
+        ByteBuffer payload = compression == Compression.NONE
+                ? records
+                : run(compression, () -> of(compression).compress(records, level));
+        return payload.asReadOnlyBuffer();
+    }
+
     private static RecordCodec of(Compression compression) {
         RecordCodec codec = Found.CODECS.get(compression);
         if (codec == null) {

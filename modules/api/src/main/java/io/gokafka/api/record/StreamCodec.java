@@ -8,10 +8,12 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.OptionalInt;
 
 /** A codec whose library has streams. What is read grows with what unfolds. */
 public abstract class StreamCodec implements RecordCodec {
     private static final int FIRST_BYTES = 4096;
+    private static final int USUAL_RATIO = 4;
 
     private final Compression compression;
 
@@ -26,6 +28,11 @@ public abstract class StreamCodec implements RecordCodec {
     /** A stream that compresses what is written to it into another; complete when it is closed. */
     protected abstract OutputStream compressing(OutputStream compressed) throws IOException;
 
+    /** The same at a level; see {@link RecordCodec#compress(ByteBuffer, int)}. */
+    protected OutputStream compressing(OutputStream compressed, int level) throws IOException {
+        return compressing(compressed);
+    }
+
     @Override
     public final Compression compression() {
         return compression;
@@ -34,7 +41,7 @@ public abstract class StreamCodec implements RecordCodec {
     @Override
     public final ByteBuffer decompress(ByteBuffer payload, int maxBytes) {
         try (InputStream in = decompressing(input(payload))) {
-            return readAll(in, maxBytes);
+            return readAll(in, FIRST_BYTES + (long) USUAL_RATIO * payload.remaining(), maxBytes);
         } catch (InvalidBatchException e) {
             throw e;
         } catch (IOException | RuntimeException e) { // libraries throw both at what is damaged
@@ -44,8 +51,17 @@ public abstract class StreamCodec implements RecordCodec {
 
     @Override
     public final ByteBuffer compress(ByteBuffer records) {
+        return compress(records, OptionalInt.empty());
+    }
+
+    @Override
+    public final ByteBuffer compress(ByteBuffer records, int level) {
+        return compress(records, OptionalInt.of(level));
+    }
+
+    private ByteBuffer compress(ByteBuffer records, OptionalInt level) {
         ByteArrayOutputStream to = new ByteArrayOutputStream(Math.max(FIRST_BYTES, records.remaining() / 2));
-        try (OutputStream out = compressing(to);
+        try (OutputStream out = level.isPresent() ? compressing(to, level.getAsInt()) : compressing(to);
                 InputStream in = input(records)) {
             in.transferTo(out);
         } catch (IOException e) {
@@ -54,8 +70,8 @@ public abstract class StreamCodec implements RecordCodec {
         return ByteBuffer.wrap(to.toByteArray());
     }
 
-    private ByteBuffer readAll(InputStream in, int maxBytes) throws IOException {
-        byte[] read = new byte[Math.min(FIRST_BYTES, maxBytes)];
+    private ByteBuffer readAll(InputStream in, long expectedBytes, int maxBytes) throws IOException {
+        byte[] read = new byte[(int) Math.min(expectedBytes, maxBytes)];
         int size = 0;
         while (true) {
             if (size == read.length) {
@@ -64,9 +80,9 @@ public abstract class StreamCodec implements RecordCodec {
                     return ByteBuffer.wrap(read, 0, size);
                 }
                 if (size == maxBytes) {
-                    throw new InvalidBatchException("batch unfolds to more than " + maxBytes + " bytes");
+                    throw new InvalidBatchException.TooLarge(maxBytes);
                 }
-                read = Arrays.copyOf(read, (int) Math.min(2L * size, maxBytes));
+                read = Arrays.copyOf(read, size > maxBytes / 4 ? maxBytes : 2 * size);
                 read[size++] = (byte) next;
             }
             int more = in.readNBytes(read, size, read.length - size);

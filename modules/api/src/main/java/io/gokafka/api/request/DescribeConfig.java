@@ -51,7 +51,11 @@ public record DescribeConfig(Resource resource) implements Request<DescribeConfi
         /** Nobody has set it. */
         DEFAULT,
         /** It was set for the consumer group. */
-        GROUP
+        GROUP,
+        /** {@link AlterBrokerConfig} has set it for the whole cluster. */
+        CLUSTER,
+        /** {@link AlterBrokerConfig} has set it for one broker. */
+        BROKER_OVERRIDE
     }
 
     /** What a value is. */
@@ -94,6 +98,9 @@ public record DescribeConfig(Resource resource) implements Request<DescribeConfi
             boolean readOnly,
             String documentation,
             List<Fallback> fallbacks) {
+        /** How the documentation of a setting begins that is only kept and returned, for tools that set it. */
+        public static final String NO_EFFECT = "Taken for the sake of tools, and without effect: ";
+
         public Entry {
             fallbacks = List.copyOf(fallbacks);
         }

@@ -4,6 +4,7 @@ import io.gokafka.api.storage.LogSlice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Reads committed batches from partitions, and waits a while when there are none. When {@code anyReplica} is set, a follower answers as
@@ -99,6 +100,7 @@ public record Fetch(
      *     the high watermark; -1 after a failure
      * @param aborted with {@link Isolation#READ_COMMITTED}, the aborted transactions that have records among these, by their first offsets;
      *     some may have none
+     * @param topicId which topic of this name was read; empty after a failure, and from earlier versions
      */
     public record PartitionResult(
             String topic,
@@ -108,9 +110,32 @@ public record Fetch(
             long logStartOffset,
             LogSlice records,
             long lastStableOffset,
-            List<AbortedTransaction> aborted) {
+            List<AbortedTransaction> aborted,
+            Optional<UUID> topicId) {
         public PartitionResult {
             aborted = List.copyOf(aborted);
+        }
+
+        /** Without the topic's id. */
+        public PartitionResult(
+                String topic,
+                int partition,
+                Optional<Failure> failure,
+                long highWatermark,
+                long logStartOffset,
+                LogSlice records,
+                long lastStableOffset,
+                List<AbortedTransaction> aborted) {
+            this(
+                    topic,
+                    partition,
+                    failure,
+                    highWatermark,
+                    logStartOffset,
+                    records,
+                    lastStableOffset,
+                    aborted,
+                    Optional.empty());
         }
 
         /** Of a partition without open or aborted transactions. */

@@ -8,6 +8,7 @@ package io.gokafka.api.request;
 public sealed interface Request<R extends Response>
         permits AlterAcls,
                 AlterBalance,
+                AlterBrokerConfig,
                 AlterGroupConfig,
                 AlterLink,
                 AlterLogLevels,
@@ -43,7 +44,9 @@ public sealed interface Request<R extends Response>
                 DescribeAcls,
                 DescribeBalance,
                 DescribeBroker,
+                DescribeBrokerConfig,
                 DescribeConfig,
+                DescribeNewTopicConfig,
                 DescribeCopies,
                 DescribeFounding,
                 DescribeGroup,

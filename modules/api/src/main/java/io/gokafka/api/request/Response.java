@@ -4,6 +4,7 @@ package io.gokafka.api.request;
 public sealed interface Response
         permits AlterAcls.Result,
                 AlterBalance.Result,
+                AlterBrokerConfig.Result,
                 AlterGroupConfig.Result,
                 AlterLink.Result,
                 AlterLogLevels.Result,
@@ -39,7 +40,9 @@ public sealed interface Response
                 DescribeAcls.Result,
                 DescribeBalance.Result,
                 DescribeBroker.Result,
+                DescribeBrokerConfig.Result,
                 DescribeConfig.Result,
+                DescribeNewTopicConfig.Result,
                 DescribeCopies.Result,
                 DescribeFounding.Result,
                 DescribeGroup.Result,

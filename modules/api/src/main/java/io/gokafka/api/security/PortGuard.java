@@ -57,6 +57,7 @@ public final class PortGuard {
     private final PortLimits limits;
     private final Security security;
     private final AddressLimit byAddress;
+    private int maxConnections;
     private final LongSupplier nanos;
 
     private final UsersWithoutRights withoutRights = new UsersWithoutRights();
@@ -78,6 +79,7 @@ public final class PortGuard {
         this.limits = limits;
         this.security = security;
         this.byAddress = byAddress;
+        this.maxConnections = limits.connections();
         this.nanos = nanos;
     }
 
@@ -165,7 +167,12 @@ public final class PortGuard {
 
     /** Whether users have taken all their places. */
     public synchronized boolean isFull() {
-        return users.size() >= limits.connections();
+        return users.size() >= maxConnections;
+    }
+
+    /** Replaces {@link PortLimits#connections}; 1 or more. Open connections stay. */
+    public synchronized void limitConnections(int max) {
+        maxConnections = max;
     }
 
     PortLimits limits() {
@@ -193,7 +200,7 @@ public final class PortGuard {
 
     private Eviction makeRoomFor(String user) {
         SequencedSet<Admission> largest = users.largest(Strangers.byAge());
-        String full = limits.name() + " has " + limits.connections() + " connections, which is its limit";
+        String full = limits.name() + " has " + maxConnections + " connections, which is its limit";
         // With a difference of one, two users would evict each other for ever.
         if (largest.size() <= users.sizeOf(user) + 1) {
             throw new RequestException(ErrorCode.OVERLOADED, full + "; close some, or try again later");

@@ -5,7 +5,6 @@ import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.RecordBatch;
-import java.util.OptionalInt;
 import java.util.function.Predicate;
 
 /** Reads batches of compacted topics, whose records have keys. */
@@ -14,22 +13,6 @@ public final class KeyedRecords {
     public static final int MAX_UNFOLDED = 64 << 20;
 
     private KeyedRecords() {}
-
-    /**
-     * Which of the records, counted from 0, is the first without a key.
-     *
-     * @throws InvalidBatchException when they cannot be read
-     */
-    public static OptionalInt firstWithoutKey(RawRecords records) {
-        int at = 0;
-        for (RawRecord record : records) {
-            if (record.key() == null) {
-                return OptionalInt.of(at);
-            }
-            at++;
-        }
-        return OptionalInt.empty();
-    }
 
     /**
      * The records of a batch, all of which can be read.

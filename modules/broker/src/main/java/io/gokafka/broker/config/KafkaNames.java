@@ -97,7 +97,7 @@ final class KafkaNames {
             row("delete\\.topic\\.enable", "remove it: topics can always be deleted"),
             row(
                     "log\\.cleanup\\.policy|compression\\.type|log\\.message\\.timestamp\\.type",
-                    "remove it, and set it for each topic: gokafka topics create NAME --config KEY=VALUE"),
+                    "remove it, and set it in the running cluster: gokafka brokers alter --config KEY=VALUE"),
             row("super\\.users", "write super-users=NAME,... without 'User:'"),
             row(
                     "ssl\\..*|authorizer\\.class\\.name|allow\\.everyone\\..*",

@@ -1,5 +1,6 @@
 package io.gokafka.broker.coordinator;
 
+import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.TransactionMarker;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,6 +29,11 @@ public interface Coordinator {
      * @param leading whether the replica leads; a new leader may still be replaying its log
      */
     default void onLeadership(boolean leading) {}
+
+    /** A committed batch of the partition as consumers get it, with the same offsets. For any thread. */
+    default RecordBatch forConsumers(RecordBatch stored) {
+        return stored;
+    }
 
     /** A coordinator whose partition can be added to a producer's transaction. The partitions of other coordinators refuse transaction markers. */
     interface Transactional extends Coordinator {

@@ -3,8 +3,12 @@ package io.gokafka.broker.coordinator;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.consensus.Role;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.partition.HostedPartition;
@@ -14,6 +18,9 @@ import io.gokafka.broker.state.ReplayLog;
 import io.gokafka.broker.state.ReplicatedState;
 import io.gokafka.broker.state.StateMachine;
 import io.gokafka.broker.topic.TopicConfig;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -24,6 +31,9 @@ import java.util.concurrent.CompletableFuture;
  * @param <C> the coordinator
  */
 public final class CoordinatorPartition<C extends Coordinator> implements HostedPartition {
+    /** A fetch from this partition is built in memory. */
+    private static final int MAX_FETCH_BYTES = 256 << 10;
+
     private final TopicPartition name;
     private final Replica replica;
     private final StateMachine<?> machine;
@@ -78,6 +88,18 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
     @Override
     public PartitionReader reader() {
         return reader;
+    }
+
+    @Override
+    public LogSlice fetch(long offset, int maxBytes, Isolation isolation) {
+        List<RecordBatch> batches = new ArrayList<>();
+        try (LogSlice stored = reader.read(offset, Math.min(maxBytes, MAX_FETCH_BYTES), isolation)) {
+            RecordBatches.in(stored.toBuffer()).forEach(batch -> batches.add(coordinator.forConsumers(batch)));
+        }
+        ByteBuffer all = ByteBuffer.allocate(
+                batches.stream().mapToInt(RecordBatch::sizeInBytes).sum());
+        batches.forEach(batch -> all.put(batch.buffer()));
+        return LogSlice.of(all.flip());
     }
 
     /** The coordinator, whether the replica leads or not. */

@@ -55,7 +55,9 @@ final class Agenda {
             return;
         }
         seen = image;
-        if (!image.balance().drained().equals(before.balance().drained())) { // other leaders are preferred now
+        if (!image.balance().drained().equals(before.balance().drained()) // other leaders are preferred now
+                || image.level() != before.level()
+                || !image.brokerConfigs().equals(before.brokerConfigs())) {
             image.topics().values().forEach(topic -> addAll(topic, next));
         }
         for (ClusterImage.Topic topic : image.topics().values()) {

@@ -10,6 +10,7 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.broker.topic.TopicConfig;
+import java.util.function.Function;
 
 /**
  * Opens the stores of partitions and ties them to what listens to them; they do not take part in their groups yet.
@@ -18,20 +19,20 @@ import io.gokafka.broker.topic.TopicConfig;
  */
 public final class PartitionFactory {
     private final Storage storage;
-    private final TopicConfig defaults;
+    private final Function<ClusterImage.Topic, TopicConfig> configs;
     private final PartitionServices services;
     private final InternalTopics internalTopics;
     private final LeaderReports reports;
 
-    /** Makes one. */
+    /** {@code configs} gives a topic's settings over this broker's present defaults. */
     public PartitionFactory(
             Storage storage,
-            TopicConfig defaults,
+            Function<ClusterImage.Topic, TopicConfig> configs,
             PartitionServices services,
             InternalTopics internalTopics,
             LeaderReports reports) {
         this.storage = storage;
-        this.defaults = defaults;
+        this.configs = configs;
         this.services = services;
         this.internalTopics = internalTopics;
         this.reports = reports;
@@ -39,7 +40,7 @@ public final class PartitionFactory {
 
     /** The settings of a topic, over this broker's defaults. */
     public TopicConfig configOf(ClusterImage.Topic topic) {
-        return TopicConfig.of(topic.configs(), defaults);
+        return configs.apply(topic);
     }
 
     /**

@@ -320,7 +320,7 @@ public final class PartitionHost implements AutoCloseable {
             hosted.arrivals().arrived(key); // nobody waits for it any longer
             agenda.again(key);
         } else {
-            configured.put(key, topic.configs());
+            configured.remove(key); // the defaults may have changed while the partition was opened
             hosted.configured(key, factory.configOf(topic));
             ties.opened(ClusterImage.logId(topic, key.partition()));
             troubles.areOver(key);
@@ -350,7 +350,8 @@ public final class PartitionHost implements AutoCloseable {
 
     /** Settings that were changed take effect without a restart. */
     private void configure(PartitionKey key, HostedPartition partition, ClusterImage.Topic topic) {
-        if (topic.configs().equals(configured.put(key, topic.configs()))) {
+        Map<String, String> configs = metadata.image().configsOf(topic, self);
+        if (configs.equals(configured.put(key, configs))) {
             return;
         }
         try {

@@ -22,6 +22,8 @@ import io.gokafka.broker.disk.DiskProbe;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.disk.DiskStates;
 import io.gokafka.broker.disk.SlowWrites;
+import io.gokafka.broker.dynamic.CurrentLimits;
+import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.LocalResources;
@@ -59,7 +61,6 @@ import io.gokafka.broker.peer.LevelUpgrade;
 import io.gokafka.broker.peer.OtherClusters;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
-import io.gokafka.broker.request.ConfigDescription;
 import io.gokafka.broker.request.ConsensusLimits;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.LostBrokerRequests;
@@ -68,6 +69,7 @@ import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.topic.TopicConfig;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -238,17 +240,26 @@ final class BrokerCore implements AutoCloseable {
     }
 
     private PartitionHost openPartitions(KernelServices kernel, FeatureContext installed) {
+        CurrentLimits limits =
+                new CurrentLimits(config.id(), () -> metadata.image().brokerConfigs());
+        TopicConfig defaults = DynamicSettings.topicDefaults(config);
         PartitionServices services = new PartitionServices(
                 InstantSource.system(),
                 consensus::reachable,
-                config.retention().producerExpiration(),
+                () -> limits.get()
+                        .producerExpiration()
+                        .orElse(config.retention().producerExpiration()),
                 Background.threads(),
                 space,
                 installed.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
                 TableBudget.ofHeap(Runtime.getRuntime().maxMemory()),
                 installed.find(SchemaCheck.class).orElse(SchemaCheck.NONE));
         PartitionFactory factory = new PartitionFactory(
-                storage, ConfigDescription.topicDefaults(config), services, kernel.internalTopics(), kernel.reports());
+                storage,
+                topic -> defaults.with(metadata.image().configsOf(topic, config.id())),
+                services,
+                kernel.internalTopics(),
+                kernel.reports());
         parts.add("open partitions", this::closePartitions); // closed after the host that opens them
         return parts.add(
                 "partitions",

@@ -4,7 +4,9 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.DescribeThrottles;
+import io.gokafka.broker.dynamic.BrokerConfigs;
 import io.gokafka.broker.state.FeatureLevel;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ import java.util.UUID;
  * @param throttles the rates that are set for copies to new replicas
  * @param links the links to other clusters, and their topics
  * @param deletedTopics the topics that were deleted last. A topic that is merely missing may have been lost with the metadata
+ * @param brokerConfigs the settings of running brokers
  */
 public record ClusterImage(
         List<ClusterRecord.BrokerRegistered> brokers,
@@ -46,7 +49,8 @@ public record ClusterImage(
         Map<BrokerId, String> racks,
         List<DescribeThrottles.Throttle> throttles,
         LinksImage links,
-        Set<UUID> deletedTopics) {
+        Set<UUID> deletedTopics,
+        BrokerConfigs brokerConfigs) {
 
     /** Before anything is known. */
     public static final ClusterImage EMPTY = new ClusterImage(List.of(), Map.of(), Map.of(), Map.of(), 0);
@@ -73,7 +77,8 @@ public record ClusterImage(
                 Map.of(),
                 List.of(),
                 LinksImage.EMPTY,
-                Set.of());
+                Set.of(),
+                BrokerConfigs.NONE);
     }
 
     /**
@@ -205,6 +210,17 @@ public record ClusterImage(
     /** A member by its name. */
     public Optional<ClusterRecord.BrokerRegistered> broker(BrokerId id) {
         return brokers.stream().filter(b -> b.id().equals(id)).findFirst();
+    }
+
+    /** A topic's settings with the defaults that were set for a running broker. Those defaults do not apply to internal topics. */
+    public Map<String, String> configsOf(Topic topic, BrokerId broker) {
+        if (!level.includes(FeatureLevel.BROKER_CONFIGS)) {
+            // Earlier versions ignore these settings, and so must an upgrade that can still be rolled back.
+            Map<String, String> known = new HashMap<>(topic.configs());
+            known.keySet().removeAll(Set.of("compression.type", "max.decompressed.message.bytes"));
+            return known;
+        }
+        return topic.isInternal() ? topic.configs() : brokerConfigs.under(topic.configs(), Optional.of(broker));
     }
 
     /** The rack of a member. */

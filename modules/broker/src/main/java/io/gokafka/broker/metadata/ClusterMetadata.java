@@ -5,6 +5,7 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.AlterAcls;
+import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterReplicationFactor;
@@ -312,6 +313,11 @@ public final class ClusterMetadata implements AutoCloseable {
     /** See {@link GroupConfigDecisions#alter}. */
     public CompletableFuture<AlterGroupConfig.Result> alterConfig(AlterGroupConfig request, SettingRules rules) {
         return decide(state -> GroupConfigDecisions.alter(state, request, rules));
+    }
+
+    /** See {@link BrokerConfigDecisions}. */
+    public CompletableFuture<AlterBrokerConfig.Result> alterConfig(AlterBrokerConfig request) {
+        return decide(state -> BrokerConfigDecisions.alter(state, request));
     }
 
     /** Changes rules. */

@@ -101,6 +101,13 @@ public sealed interface ClusterRecord {
     /** A broker, or the cluster, has these rates for copies to new replicas from now on. */
     record ThrottleSet(DescribeThrottles.Throttle throttle) implements ClusterRecord {}
 
+    /** All values that are set for a broker from now on; without a broker, for the cluster. */
+    record BrokerConfigured(Optional<BrokerId> broker, Map<String, String> configs) implements ClusterRecord {
+        public BrokerConfigured {
+            configs = Map.copyOf(configs);
+        }
+    }
+
     /** A topic is deleted. */
     record TopicDeleted(UUID id) implements ClusterRecord {}
 

@@ -147,6 +147,11 @@ final class ClusterRecordCodec {
                 out.writeUTF(r.rack().orElse(""));
                 yield RecordKind.RACK_SET;
             }
+            case ClusterRecord.BrokerConfigured r -> {
+                out.writeUTF(r.broker().map(BrokerId::value).orElse(""));
+                writeConfigs(out, r.configs());
+                yield RecordKind.BROKER_CONFIGURED;
+            }
             case ClusterRecord.ThrottleSet r -> ThrottleRecords.write(r, out);
             case BalanceRecord r -> BalanceCodec.write(r, out);
             case ClusterRecord.LinkRecord r -> LinksCodec.write(r, out);
@@ -176,6 +181,9 @@ final class ClusterRecordCodec {
             case GROUP_CONFIGURED -> new GroupConfigured(in.readUTF(), readConfigs(in));
             case RACK_SET ->
                 new ClusterRecord.RackSet(readId(in), Optional.of(in.readUTF()).filter(rack -> !rack.isEmpty()));
+            case BROKER_CONFIGURED ->
+                new ClusterRecord.BrokerConfigured(
+                        Optional.of(in.readUTF()).filter(id -> !id.isEmpty()).map(BrokerId::new), readConfigs(in));
             case THROTTLE_SET -> ThrottleRecords.read(in);
             case BALANCE_SET -> BalanceCodec.readBalance(in);
             case PINS_SET -> BalanceCodec.readPins(in);

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.broker.codec.StoredInput;
+import io.gokafka.broker.dynamic.BrokerConfigs;
 import io.gokafka.broker.metadata.ClusterImage.Leader;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterImage.Topic;
@@ -65,6 +66,7 @@ public final class ClusterState implements ReplicatedState {
     private final Map<BrokerId, String> racks = new HashMap<>();
     private List<UUID> fenced = List.of();
     private List<DescribeThrottles.Throttle> throttles = List.of();
+    private BrokerConfigs brokerConfigs = BrokerConfigs.NONE;
     private FeatureLevel level = FeatureLevel.BASE;
     private @Nullable ClusterSecret secret;
     private long nextProducerId;
@@ -109,7 +111,8 @@ public final class ClusterState implements ReplicatedState {
                     Map.copyOf(racks),
                     throttles,
                     links.view(),
-                    deleted.view());
+                    deleted.view(),
+                    brokerConfigs);
             published = image;
         }
         return image;
@@ -134,6 +137,7 @@ public final class ClusterState implements ReplicatedState {
                 brokers.remove(r.id());
                 balance.brokerRemoved(r.id());
                 racks.remove(r.id());
+                brokerConfigs = brokerConfigs.with(Optional.of(r.id()), Map.of());
                 throttles = ThrottleRecords.without(throttles, Optional.of(r.id()));
             }
             case ClusterRecord.RackSet r ->
@@ -158,6 +162,7 @@ public final class ClusterState implements ReplicatedState {
             case SecretSet r -> secret = r.secret();
             case GroupConfigured r -> groupConfigs.apply(r);
             case ClusterRecord.ThrottleSet r -> throttles = ThrottleRecords.apply(throttles, r.throttle());
+            case ClusterRecord.BrokerConfigured r -> brokerConfigs = brokerConfigs.with(r.broker(), r.configs());
             case AclsChanged r -> security.apply(r);
             case UserChanged r -> security.apply(r);
             case QuotasChanged r -> security.apply(r);
@@ -210,6 +215,9 @@ public final class ClusterState implements ReplicatedState {
         }
         records.addAll(groupConfigs.records());
         throttles.forEach(throttle -> records.add(new ClusterRecord.ThrottleSet(throttle)));
+        brokerConfigs
+                .owners()
+                .forEach(owner -> records.add(new ClusterRecord.BrokerConfigured(owner, brokerConfigs.setFor(owner))));
         records.addAll(balance.records());
         records.addAll(links.records());
 
@@ -236,6 +244,7 @@ public final class ClusterState implements ReplicatedState {
         names.clear();
         leaders.clear();
         groupConfigs.clear();
+        brokerConfigs = BrokerConfigs.NONE;
         throttles = List.of();
         balance.clear();
         links.clear();

@@ -2,11 +2,13 @@ package io.gokafka.broker.metadata;
 
 import static io.gokafka.broker.metadata.ClusterDecisions.decision;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.storage.LogConfig;
+import io.gokafka.broker.dynamic.BrokerConfigs;
+import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.metadata.ClusterRecord.TopicConfigured;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
@@ -19,16 +21,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What changes of a topic's settings come to: all of them, or none. Pure. */
 final class ConfigDecisions {
-    /** Lists are the same by default on all brokers. */
-    private static final TopicConfig DEFAULTS =
-            TopicConfig.defaults(LogConfig.DEFAULT, 1, TopicConfig.Retention.DEFAULT);
-
     private ConfigDecisions() {}
 
     /** Changes settings of a topic. */
@@ -42,10 +41,15 @@ final class ConfigDecisions {
                 // Of any name, as in Apache Kafka: tools take back what this broker does not have.
                 case DELETE -> configs.remove(change.name());
                 case APPEND, SUBTRACT ->
-                    configs.put(change.name(), edited(TopicSetting.named(change.name()), change, configs));
+                    configs.put(
+                            change.name(),
+                            edited(
+                                    TopicSetting.named(change.name()),
+                                    change,
+                                    state.view().brokerConfigs().under(configs, Optional.empty())));
             }
         }
-        check(configs, state.level());
+        check(configs, state.view());
         Stream.concat(configs.keySet().stream(), topic.configs().keySet().stream())
                 .filter(name -> TopicSetting.isFollowedByLinks(name)
                         && !Objects.equals(configs.get(name), topic.configs().get(name)))
@@ -57,11 +61,27 @@ final class ConfigDecisions {
     }
 
     /** Refuses the settings of a topic that are wrong, or that a broker of the cluster may not know. */
+    static void check(Map<String, String> configs, ClusterImage image) {
+        check(configs, image.level());
+        checkWithDefaults(configs, image.brokerConfigs());
+    }
+
+    /** The same without the defaults. */
     static void check(Map<String, String> configs, FeatureLevel level) {
         TopicConfig.check(configs, level.includes(FeatureLevel.TOPIC_HINTS));
         DelayRules.check(configs, level);
+        if (configs.getOrDefault("cleanup.policy", "delete").isBlank()) {
+            level.require(FeatureLevel.BROKER_CONFIGS, "topics with an empty cleanup.policy");
+        }
         if (configs.keySet().stream().anyMatch(SchemaSettings::contains)) {
             level.require(FeatureLevel.SCHEMAS, "topics that demand a schema id");
+        }
+    }
+
+    /** Refuses a topic's settings that contradict the defaults of any broker. */
+    static void checkWithDefaults(Map<String, String> configs, BrokerConfigs defaults) {
+        for (Optional<BrokerId> owner : defaults.owners()) {
+            var _ = TopicConfig.of(defaults.under(configs, owner), DynamicSettings.USUAL_TOPIC);
         }
     }
 
@@ -85,7 +105,11 @@ final class ConfigDecisions {
         if (!setting.isList()) {
             throw noList(setting.name());
         }
-        String now = configs.getOrDefault(setting.name(), setting.text().apply(DEFAULTS));
+        return edited(configs.getOrDefault(setting.name(), setting.text().apply(DynamicSettings.USUAL_TOPIC)), change);
+    }
+
+    /** A list after an append or a subtraction. */
+    static String edited(String now, Change change) {
         List<String> items = new ArrayList<>(items(now));
         List<String> named = items(value(change));
         if (change.operation() == AlterTopicConfig.Operation.SUBTRACT) {

@@ -35,6 +35,7 @@ enum RecordKind {
     LINK_SET(32, 1, FeatureLevel.LINKS),
     LINK_DELETED(33, 1, FeatureLevel.LINKS),
     COPY_SET(34, 1, FeatureLevel.LINKS),
+    BROKER_CONFIGURED(35, 1, FeatureLevel.BROKER_CONFIGS),
     USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
     QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
 

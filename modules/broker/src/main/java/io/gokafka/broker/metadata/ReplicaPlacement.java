@@ -26,7 +26,7 @@ final class ReplicaPlacement {
     private final Map<BrokerId, Integer> topicReplicas = new HashMap<>();
     private final Map<BrokerId, Integer> topicPreferred = new HashMap<>();
     private final Map<BrokerId, Map<BrokerId, Integer>> shared = new HashMap<>();
-    private Predicate<BrokerId> hasRoom = _ -> true;
+    private Predicate<BrokerId> isFit = _ -> true;
     private @Nullable UUID topic;
 
     /** A placement onto some brokers, in the order of their numbers, as the image has it now. */
@@ -52,9 +52,9 @@ final class ReplicaPlacement {
         return this;
     }
 
-    /** Says which brokers have room for the next partitions. Those come first. */
-    ReplicaPlacement preferring(Predicate<BrokerId> withRoom) {
-        hasRoom = withRoom;
+    /** Says which brokers come first for the next partitions, as replicas and as preferred leaders. */
+    ReplicaPlacement preferring(Predicate<BrokerId> fit) {
+        isFit = fit;
         return this;
     }
 
@@ -73,7 +73,7 @@ final class ReplicaPlacement {
         for (int missing = replicationFactor - present.size(); missing > 0; missing--) {
             candidates.stream()
                     .filter(b -> !chosen.contains(b))
-                    .min(Comparator.<BrokerId, Boolean>comparing(b -> !hasRoom.test(b))
+                    .min(Comparator.<BrokerId, Boolean>comparing(b -> !isFit.test(b))
                             .thenComparingLong(b -> inSameRack(b, chosen))
                             .thenComparingInt(b -> topicReplicas.getOrDefault(b, 0))
                             .thenComparingInt(this::replicasOf)
@@ -82,7 +82,8 @@ final class ReplicaPlacement {
         }
         uncount(present);
         List<BrokerId> ordered = new ArrayList<>(chosen);
-        ordered.sort(Comparator.<BrokerId>comparingInt(b -> topicPreferred.getOrDefault(b, 0))
+        ordered.sort(Comparator.<BrokerId, Boolean>comparing(b -> !isFit.test(b))
+                .thenComparingInt(b -> topicPreferred.getOrDefault(b, 0))
                 .thenComparingInt(this::preferredOf)
                 .thenComparingInt(this::replicasOf)
                 .thenComparing(Comparator.naturalOrder()));

@@ -23,7 +23,7 @@ import java.util.UUID;
 final class TopicDecisions {
     private TopicDecisions() {}
 
-    /** Creates a topic, on the reachable brokers or where the request says. */
+    /** Creates a topic, where the request says or on the brokers with the fewest replicas. */
     static Decision<TopicCreated> create(
             ClusterState state,
             CreateTopic request,
@@ -38,7 +38,7 @@ final class TopicDecisions {
         int factor = request.assignments().isEmpty()
                 ? factor(request, defaults)
                 : replicas.getFirst().size();
-        ConfigDecisions.check(request.configs(), state.level());
+        ConfigDecisions.check(request.configs(), image);
         TopicCreated topic =
                 new TopicCreated(request.name(), TopicIds.create(request.name()), factor, request.configs(), replicas);
         return request.validateOnly() ? Decision.unchanged(topic) : decision(List.of(topic), topic);
@@ -75,7 +75,7 @@ final class TopicDecisions {
             ClusterImage image, CreateTopic request, Set<BrokerId> reachable, TopicDefaults defaults) {
         int partitions = request.partitions() == 0 ? defaults.partitions() : request.partitions();
         checkPartitions(partitions);
-        List<BrokerId> candidates = candidates(image, reachable);
+        List<BrokerId> candidates = candidates(image);
         int asked = request.replicationFactor();
         if (asked < 0) {
             throw new RequestException(
@@ -86,7 +86,7 @@ final class TopicDecisions {
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "replication factor " + asked + " needs as many brokers: there are " + candidates.size() + " now");
         }
-        return new ReplicaPlacement(image, candidates).place(partitions, factor(request, defaults));
+        return placement(image, reachable, factor(request, defaults)).place(partitions, factor(request, defaults));
     }
 
     /** More replicas than there are brokers by default: they are added when more brokers are there. */
@@ -102,12 +102,25 @@ final class TopicDecisions {
         }
     }
 
-    private static List<BrokerId> candidates(ClusterImage image, Set<BrokerId> reachable) {
-        List<BrokerId> candidates = ClusterDecisions.candidates(image, reachable);
-        if (candidates.isEmpty()) {
-            throw new RequestException(ErrorCode.UNAVAILABLE, "no broker can take partitions at the moment; try again");
+    /** A broker that is down is still a member. */
+    private static List<BrokerId> candidates(ClusterImage image) {
+        return image.brokers().stream()
+                .filter(broker -> !broker.draining())
+                .map(ClusterRecord.BrokerRegistered::id)
+                .toList();
+    }
+
+    /** Uses brokers that are down only when too few are up. A new partition needs a majority of its replicas to get a leader. */
+    private static ReplicaPlacement placement(ClusterImage image, Set<BrokerId> reachable, int factor) {
+        List<BrokerId> candidates = candidates(image);
+        long up = candidates.stream().filter(reachable::contains).count();
+        if (2 * up <= Math.min(factor, candidates.size())) {
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE,
+                    "only " + up + " of " + candidates.size()
+                            + " brokers can take partitions at the moment, which is no majority of the replicas; try again");
         }
-        return candidates;
+        return new ReplicaPlacement(image, candidates).preferring(reachable::contains);
     }
 
     private static List<List<BrokerId>> assigned(ClusterImage image, CreateTopic request, Set<BrokerId> reachable) {
@@ -159,9 +172,7 @@ final class TopicDecisions {
             int added,
             Set<BrokerId> reachable) {
         if (request.assignments().isEmpty()) {
-            return new ReplicaPlacement(image, candidates(image, reachable))
-                    .of(topic)
-                    .place(added, factorOfNew(topic));
+            return placement(image, reachable, factorOfNew(topic)).of(topic).place(added, factorOfNew(topic));
         }
         if (request.assignments().size() != added) {
             throw AssignmentRules.refused("topic '" + topic.name() + "' would get " + added + " more partition(s), but "

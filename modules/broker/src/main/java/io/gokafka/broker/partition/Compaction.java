@@ -86,7 +86,7 @@ final class Compaction {
 
     private Optional<CompactionMark> next(CompactionHistory history, TopicConfig config) {
         long marked = history.mark().upTo();
-        Duration producersKept = services.producerExpiration();
+        Duration producersKept = services.producerExpiration().get();
         long now = services.clock().millis();
         Optional<CompactionMark> usual = lastIndexBelow(marked) > compacted()
                 ? Optional.empty()

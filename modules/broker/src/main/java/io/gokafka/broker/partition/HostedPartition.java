@@ -3,7 +3,9 @@ package io.gokafka.broker.partition;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.topic.TopicConfig;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,6 +19,11 @@ public interface HostedPartition extends AutoCloseable {
 
     /** For fetching. */
     PartitionReader reader();
+
+    /** Reads for a consumer; see {@link PartitionReader#read(long, int, Isolation)}. */
+    default LogSlice fetch(long offset, int maxBytes, Isolation isolation) {
+        return reader().read(offset, maxBytes, isolation);
+    }
 
     /** Its topic has other settings from now on; what is underway ends by the old ones. */
     void reconfigure(TopicConfig config);

@@ -167,7 +167,7 @@ public final class Partition implements HostedPartition {
             return Deadlines.indeterminateAfter(
                     copy.refuse("records cannot be deleted"), timeout, services.background());
         }
-        if (!config.cleanup().deletes()) {
+        if (config.cleanup() == TopicConfig.Cleanup.COMPACT) {
             throw new RequestException(
                     ErrorCode.UNSUPPORTED,
                     "records of topic '" + name.topic() + "' are not deleted, as its cleanup.policy is "
@@ -212,7 +212,7 @@ public final class Partition implements HostedPartition {
     }
 
     private Duration producerExpiration() {
-        Duration usual = services.producerExpiration();
+        Duration usual = services.producerExpiration().get();
         boolean isShort =
                 tracker.budget().isShortOfRoomForProducers() && usual.compareTo(SHORT_PRODUCER_EXPIRATION) > 0;
         return isShort ? SHORT_PRODUCER_EXPIRATION : usual;

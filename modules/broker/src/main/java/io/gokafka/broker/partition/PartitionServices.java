@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 public record PartitionServices(
         InstantSource clock,
         Supplier<Set<BrokerId>> reachable,
-        Duration producerExpiration,
+        Supplier<Duration> producerExpiration,
         Background background,
         Room room,
         TransactionCheck transactions,
@@ -36,7 +36,7 @@ public record PartitionServices(
             Room room,
             TransactionCheck transactions,
             TableBudget tables) {
-        this(clock, reachable, producerExpiration, background, room, transactions, tables, SchemaCheck.NONE);
+        this(clock, reachable, () -> producerExpiration, background, room, transactions, tables, SchemaCheck.NONE);
     }
 
     /** Without a bound for the tables of all partitions together. */

@@ -98,13 +98,13 @@ public final class PartitionWriter {
     }
 
     private CompletableFuture<Produce.Result> append(
-            RecordBatch batch, Acks acks, Duration timeout, Optional<TransactionRef> transaction, long now) {
+            RecordBatch sent, Acks acks, Duration timeout, Optional<TransactionRef> transaction, long now) {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new RequestException(ErrorCode.INVALID_REQUEST, "the timeout of a produce request is more than 0");
         }
         Duration wait = Deadlines.within(timeout);
         TopicConfig topic = config.get();
-        BatchRules.check(batch, topic, now);
+        RecordBatch batch = BatchRules.check(sent, topic, now, name.topic());
         if (batch.isTransactional() && transaction.isEmpty()) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "the batch belongs to a transaction, and the request names none");

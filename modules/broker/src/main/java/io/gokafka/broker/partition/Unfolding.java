@@ -18,12 +18,12 @@ import java.util.function.Supplier;
  */
 public final class Unfolding {
     /** The most bytes that a batch may unfold to: twice the largest batch that there can be. */
-    private static final int MAX_BYTES = KeyedRecords.MAX_UNFOLDED;
+    static final int MAX_BYTES = KeyedRecords.MAX_UNFOLDED;
 
     /** Ordinary batches unfold to less, and wait for nobody. */
-    private static final int SMALL_BYTES = 1 << 20;
+    static final int SMALL_BYTES = 1 << 20;
 
-    private static final CpuThreads LARGE = new CpuThreads("large batches", 1, 1 << 16);
+    static final CpuThreads LARGE = new CpuThreads("large batches", 1, 1 << 16);
 
     private Unfolding() {}
 
@@ -48,17 +48,17 @@ public final class Unfolding {
         if (batch.compression() == Compression.NONE) {
             return look.apply(RawRecords.of(batch));
         }
-        Optional<RawRecords> small = small(batch);
+        Optional<RawRecords> small = within(batch, SMALL_BYTES);
         if (small.isPresent()) {
             return look.apply(small.get());
         }
         return LARGE.call(List.of("decompression"), () -> look.apply(RawRecords.of(batch, MAX_BYTES)));
     }
 
-    /** Nothing of a damaged batch either, which is found out again. */
-    private static Optional<RawRecords> small(RecordBatch batch) {
+    /** Also empty for a damaged batch: a codec need not tell damage from size. The last try reports the damage. */
+    static Optional<RawRecords> within(RecordBatch batch, int maxBytes) {
         try {
-            return Optional.of(RawRecords.of(batch, SMALL_BYTES));
+            return batch.sizeInBytes() > maxBytes ? Optional.empty() : Optional.of(RawRecords.of(batch, maxBytes));
         } catch (InvalidBatchException e) {
             return Optional.empty();
         }

@@ -28,6 +28,7 @@ import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicSetting;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -194,7 +195,7 @@ public final class ClusterDirectory {
                 topic.name(),
                 topic.id(),
                 topic.replicationFactor(),
-                TopicSetting.limited(topic.configs()),
+                configsForClients(topic),
                 partitions,
                 topic.lowestFactor());
     }
@@ -253,6 +254,14 @@ public final class ClusterDirectory {
         return available;
     }
 
+    /** A topic's own settings, and the cluster's defaults that gokafka's clients act on. */
+    private Map<String, String> configsForClients(ClusterImage.Topic topic) {
+        Map<String, String> configs = new HashMap<>(metadata.image().configsOf(topic, self));
+        configs.keySet().retainAll(Set.of("max.message.bytes", "cleanup.policy"));
+        configs.putAll(topic.configs());
+        return TopicSetting.limited(configs);
+    }
+
     /** Where a reader in a rack should read a partition. Among several replicas there, partitions take turns. */
     ReadAdvice advise(String name, int number, String rack) {
         ClusterImage image = metadata.image();
@@ -283,8 +292,12 @@ public final class ClusterDirectory {
                 String away = disks.of(replica) == BrokerReport.DiskState.STALLED
                         ? "its disk is stalled"
                         : "it cannot be reached";
-                String otherwise = isReachable(replica) ? ReplicaReports.BEHIND : away;
-                missing.put(replica, reason(key, replica, partition.leader()).orElse(otherwise));
+
+                missing.put(
+                        replica,
+                        isReachable(replica)
+                                ? reason(key, replica, partition.leader()).orElse(ReplicaReports.BEHIND)
+                                : away);
             }
         }
         return missing;

@@ -1,21 +1,21 @@
 package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.config.TopicSynonyms;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeConfig.Entry;
 import io.gokafka.api.request.DescribeConfig.Fallback;
 import io.gokafka.api.request.DescribeConfig.Resource;
 import io.gokafka.api.request.DescribeConfig.Source;
+import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
-import io.gokafka.broker.config.LimitKeys;
-import io.gokafka.broker.config.LogKeys;
-import io.gokafka.broker.config.RetentionKeys;
+import io.gokafka.broker.dynamic.BrokerConfigs;
+import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.hosting.MissingFeature;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes the settings of topics and of this broker, each with what it falls back to.
@@ -37,25 +38,16 @@ import java.util.stream.Collectors;
  * <p>Threading: safe for use by several threads.
  */
 public final class ConfigDescription implements Handler<DescribeConfig, DescribeConfig.Result> {
-    /** The settings of topics whose default a broker's configuration can say, by the broker's key. */
-    private static final Map<String, ConfigKey<?>> FROM_BROKER = Map.of(
-            "max.message.bytes", LimitKeys.MAX_RECORD_BYTES,
-            "segment.bytes", LogKeys.SEGMENT_BYTES,
-            "segment.ms", LogKeys.SEGMENT_AGE,
-            "retention.ms", RetentionKeys.RETENTION_TIME,
-            "retention.bytes", RetentionKeys.RETENTION_BYTES);
-
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final BrokerSettings settings;
     private final TopicConfig brokerDefaults;
-    private final TopicConfig usualTopics = topicDefaults(BrokerConfig.from(Settings.defaults()));
 
     ConfigDescription(BrokerId self, ClusterMetadata metadata, BrokerSettings settings) {
         this.self = self;
         this.metadata = metadata;
         this.settings = settings;
-        this.brokerDefaults = topicDefaults(BrokerConfig.from(settings.settings()));
+        this.brokerDefaults = DynamicSettings.topicDefaults(BrokerConfig.from(settings.settings()));
     }
 
     @Override
@@ -73,22 +65,42 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
                 .topic(name)
                 .orElseThrow(() -> new RequestException(
                         ErrorCode.UNKNOWN_TOPIC, "topic '" + name + "' does not exist: gokafka topics list shows all"));
-        TopicConfig config = TopicConfig.of(topic.configs(), brokerDefaults);
-        TopicConfig unset = TopicConfig.of(Map.of(), brokerDefaults);
+        return topic(
+                topic.configs(),
+                topic.isInternal() ? BrokerConfigs.NONE : metadata.image().brokerConfigs());
+    }
+
+    DescribeNewTopicConfig.Result ofNewTopic(DescribeNewTopicConfig request) {
+        return new DescribeNewTopicConfig.Result(
+                topic(request.configs(), metadata.image().brokerConfigs()));
+    }
+
+    private List<Entry> topic(Map<String, String> own, BrokerConfigs defaults) {
+        TopicConfig config = brokerDefaults.with(own);
         return TopicSetting.all().stream()
-                .filter(setting -> !SchemaSettings.isAlias(setting.name())
-                        || topic.configs().containsKey(setting.name()))
-                .map(setting -> entry(
-                        setting.name(),
-                        setting.type(),
-                        setting.documentation(),
-                        Optional.ofNullable(topic.configs().get(setting.name()))
-                                .map(own -> new Fallback(setting.told(own, config), Source.TOPIC)),
-                        Optional.ofNullable(FROM_BROKER.get(setting.name()))
-                                .filter(settings.settings()::isSet)
-                                .map(_ -> setting.text().apply(unset)),
-                        setting.text().apply(usualTopics)))
+                .filter(setting -> !SchemaSettings.isAlias(setting.name()) || own.containsKey(setting.name()))
+                .map(setting -> {
+                    List<Fallback> set = Stream.concat(
+                                    Stream.ofNullable(own.get(setting.name()))
+                                            .map(value -> new Fallback(setting.told(value, config), Source.TOPIC)),
+                                    Stream.ofNullable(TopicSynonyms.ON_BROKERS.get(setting.name()))
+                                            .flatMap(name -> defaults.valuesOf(name, Optional.of(self)).stream()))
+                            .toList();
+                    return entry(
+                            setting.name(),
+                            setting.type(),
+                            setting.documentation(),
+                            set,
+                            inFile(setting),
+                            setting.text().apply(DynamicSettings.USUAL_TOPIC));
+                })
                 .toList();
+    }
+
+    private Optional<String> inFile(TopicSetting setting) {
+        return Optional.ofNullable(DynamicSettings.DEFAULTS_IN_FILE.get(setting.name()))
+                .filter(settings.settings()::isSet)
+                .map(_ -> setting.text().apply(brokerDefaults));
     }
 
     /** A setting with the first value that there is, and the others as what it falls back to. */
@@ -99,8 +111,18 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
             Optional<Fallback> own,
             Optional<String> onBroker,
             String usual) {
-        List<Fallback> values = new ArrayList<>();
-        own.ifPresent(values::add);
+        return entry(name, type, documentation, own.stream().toList(), onBroker, usual);
+    }
+
+    /** The same with all values of the metadata, first the value that applies. */
+    static Entry entry(
+            String name,
+            DescribeConfig.Type type,
+            String documentation,
+            List<Fallback> set,
+            Optional<String> onBroker,
+            String usual) {
+        List<Fallback> values = new ArrayList<>(set);
         onBroker.ifPresent(value -> values.add(new Fallback(value, Source.BROKER)));
         values.add(new Fallback(usual, Source.DEFAULT));
         Fallback used = values.getFirst();
@@ -139,14 +161,5 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
                 entry.documentation(),
                 usual.value().map(value -> new Fallback(value, Source.DEFAULT)).stream()
                         .toList());
-    }
-
-    /** The settings of a topic that overrides none, on a broker with this configuration. */
-    public static TopicConfig topicDefaults(BrokerConfig config) {
-        return TopicConfig.defaults(
-                config.log(),
-                config.limits().maxRecordBytes(),
-                new TopicConfig.Retention(
-                        config.retention().maxAgeMillis(), config.retention().maxBytes()));
     }
 }

@@ -8,6 +8,7 @@ import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionReader;
 import java.util.ArrayList;
@@ -81,11 +82,12 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
 
     private Fetch.PartitionResult read(Fetch request, Fetch.Partition wanted, boolean mayRead, int maxBytes) {
         try {
-            HostedPartition partition = lookup.partition(wanted.topic(), wanted.partition());
+            ClusterImage.Topic topic = lookup.topicOf(wanted.topic(), wanted.partition());
+            HostedPartition partition = lookup.hosted(topic, wanted.partition());
             failures.checkServes(partition.replica(), wanted, request.anyReplica());
             PartitionReader reader = partition.reader();
             long startOffset = reader.logStartOffset();
-            LogSlice slice = mayRead ? reader.read(wanted.offset(), maxBytes, request.isolation()) : LogSlice.EMPTY;
+            LogSlice slice = mayRead ? partition.fetch(wanted.offset(), maxBytes, request.isolation()) : LogSlice.EMPTY;
             return new Fetch.PartitionResult(
                     wanted.topic(),
                     wanted.partition(),
@@ -94,7 +96,8 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
                     startOffset,
                     slice,
                     reader.end(Isolation.READ_COMMITTED),
-                    aborted(reader, request.isolation(), wanted.offset(), slice));
+                    aborted(reader, request.isolation(), wanted.offset(), slice),
+                    Optional.of(topic.id()));
         } catch (RuntimeException e) {
             Failure failure = failures.toRequestException(e).failure();
             return new Fetch.PartitionResult(
@@ -121,6 +124,7 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
                 result.logStartOffset(),
                 LogSlice.EMPTY,
                 result.lastStableOffset(),
-                List.of());
+                List.of(),
+                result.topicId());
     }
 }

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeLeaders;
+import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.Fetch;
@@ -58,7 +59,10 @@ public final class RequestHandlers {
                 DescribeReplicas.class,
                 (request, _) -> kernel.directory().report(request).toAnswer());
         router.addBlocking(DescribeLeaders.class, new DescribeLeadersHandler(kernel.metadata(), kernel.hosted()));
-        router.add(DescribeConfig.class, new ConfigDescription(kernel.self(), kernel.metadata(), settings));
+        ConfigDescription configs = new ConfigDescription(kernel.self(), kernel.metadata(), settings);
+        router.add(DescribeConfig.class, configs);
+        router.addBlocking(DescribeNewTopicConfig.class, (request, _) -> configs.ofNewTopic(request));
+        new BrokerConfigHandlers(kernel.metadata(), kernel.leader(), settings).addTo(router);
         router.add(InitProducer.class, kernel.producerIds());
         new ClusterHandlers(kernel, removal, consensus).addTo(router);
         new ThrottleHandlers(

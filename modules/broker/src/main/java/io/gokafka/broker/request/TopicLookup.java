@@ -67,7 +67,7 @@ final class TopicLookup {
     }
 
     /** By the id: a replica of a deleted topic of the name may still be here. */
-    private HostedPartition hosted(ClusterImage.Topic topic, int partition) {
+    HostedPartition hosted(ClusterImage.Topic topic, int partition) {
         return hosted.find(new PartitionKey(topic.id(), partition))
                 .orElseThrow(() -> failures.notLeader(directory.leader(topic.name(), partition)));
     }

@@ -14,6 +14,7 @@ import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.dynamic.CurrentLimits;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.security.access.FeatureRules;
@@ -24,6 +25,7 @@ import io.gokafka.broker.security.login.BrokerLogins;
 import io.gokafka.broker.security.login.Users;
 import io.gokafka.broker.security.quota.AddressCounts;
 import io.gokafka.broker.security.quota.ClientQuotas;
+import io.gokafka.broker.security.quota.ConnectionCounts;
 import io.gokafka.broker.security.tls.Certificates;
 import io.gokafka.broker.security.tls.PeerCertificate;
 import io.gokafka.broker.thread.Worker;
@@ -99,7 +101,11 @@ public final class BrokerSecurity implements AutoCloseable {
                         : Optional.empty(),
                 isOn ? authorizer : Rights.ALL,
                 quotas,
-                perAddress == 0 ? AddressLimit.NONE : new AddressCounts(perAddress, audit));
+                new ConnectionCounts(
+                        perAddress == 0 ? AddressLimit.NONE : new AddressCounts(perAddress, audit),
+                        new CurrentLimits(self, () -> image.get().brokerConfigs()),
+                        audit,
+                        clock));
         if (isOn) {
             workers.add(Worker.start("password-sessions", SESSION_REVIEW, users::reviewSessions));
         }

@@ -55,7 +55,9 @@ public enum FeatureLevel {
     SCHEMAS(10, Map.of()),
 
     /** Share groups, dead letters and delayed delivery. Kafka's {@code share.version} 2 includes dead letters. */
-    QUEUES(11, Map.of("share.version", 2));
+    QUEUES(11, Map.of("share.version", 2)),
+    /** The metadata has settings of brokers, a topic's cleanup policy may be empty, and consumer groups keep the ids of their topics. */
+    BROKER_CONFIGS(12, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];

@@ -16,7 +16,7 @@ import java.util.Map;
  * @param timestamps what timestamps its records may have
  * @param cleanup what becomes of old records
  * @param compaction when it is compacted, if it is
- * @param compression what clients are told of how it is compressed; producers alone decide it
+ * @param compression how its batches are compressed
  * @param schemas whether its keys and values need a schema id
  */
 public record TopicConfig(
@@ -27,10 +27,8 @@ public record TopicConfig(
         Timestamps timestamps,
         Cleanup cleanup,
         Compaction compaction,
-        String compression,
+        TopicCompression compression,
         SchemaDemands schemas) {
-    /** As producers have sent it. */
-    static final String BY_PRODUCER = "producer";
 
     /**
      * How long records are kept; whole segments are deleted.
@@ -81,14 +79,16 @@ public record TopicConfig(
         }
     }
 
-    /** What becomes of old records; at least one of the two. */
+    /** What becomes of old records. */
     public enum Cleanup {
         /** They are deleted, as {@link Retention} says. */
         DELETE("delete", true, false),
         /** Of each key the latest stays. */
         COMPACT("compact", false, true),
         /** Both. */
-        COMPACT_AND_DELETE("compact,delete", true, true);
+        COMPACT_AND_DELETE("compact,delete", true, true),
+        /** All records stay. */
+        NONE("", false, false);
 
         private final String text;
         private final boolean deletes;
@@ -139,7 +139,7 @@ public record TopicConfig(
                 Timestamps.DEFAULT,
                 Cleanup.DELETE,
                 Compaction.DEFAULT,
-                BY_PRODUCER,
+                TopicCompression.DEFAULT,
                 SchemaDemands.NONE);
     }
 
@@ -149,11 +149,7 @@ public record TopicConfig(
      * @throws RequestException {@code INVALID_CONFIG} when a value is not allowed
      */
     public static TopicConfig of(Map<String, String> configs, TopicConfig defaults) {
-        TopicConfig config = defaults;
-        for (TopicSetting setting : TopicSetting.all()) {
-            String value = configs.get(setting.name());
-            config = value == null ? config : setting.apply(config, value);
-        }
+        TopicConfig config = defaults.with(configs);
         Compaction lags = config.compaction();
         if (lags.minLagMillis() > lags.maxLagMillis()) {
             throw invalid("topic setting 'min.compaction.lag.ms' is " + lags.minLagMillis()
@@ -165,6 +161,16 @@ public record TopicConfig(
             throw invalid(
                     "topic setting '" + TopicSetting.DELIVERY_DELAY + "' counts from the time at which a record is"
                             + " appended: set message.timestamp.type=LogAppendTime as well, or remove the delay");
+        }
+        return config;
+    }
+
+    /** As {@link #of}, without comparing the settings with each other: a partition opens whatever its defaults are. */
+    public TopicConfig with(Map<String, String> configs) {
+        TopicConfig config = this;
+        for (TopicSetting setting : TopicSetting.all()) {
+            String value = configs.get(setting.name());
+            config = value == null ? config : setting.apply(config, value);
         }
         return config;
     }
@@ -261,9 +267,9 @@ public record TopicConfig(
                 log, maxBatchBytes, minInSync, retention, timestamps, cleanup, newCompaction, compression, schemas);
     }
 
-    TopicConfig withCompression(String told) {
+    TopicConfig with(TopicCompression newCompression) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, retention, timestamps, cleanup, compaction, told, schemas);
+                log, maxBatchBytes, minInSync, retention, timestamps, cleanup, compaction, newCompression, schemas);
     }
 
     TopicConfig with(SchemaDemands demands) {

@@ -10,14 +10,11 @@ import java.util.regex.Pattern;
  * that tools which copy topics, or keep them as code, find what they have set, and have no effect.
  */
 final class TopicHints {
-    private static final String NO_EFFECT = "Taken for the sake of tools, and without effect: ";
+
     private static final Pattern REPLICAS = Pattern.compile("\\*|\\d+:\\d+(\\s*,\\s*\\d+:\\d+)*|");
     private static final String MOST = Long.toString(Long.MAX_VALUE);
 
     static final List<TopicSetting> ALL = List.of(
-            number("compression.gzip.level", -1, 9, "-1", "batches are kept as producers have compressed them."),
-            number("compression.lz4.level", 1, 17, "9", "batches are kept as producers have compressed them."),
-            number("compression.zstd.level", -131_072, 22, "3", "batches are kept as producers have compressed them."),
             takesDeadLetters(),
             number("file.delete.delay.ms", 0, Long.MAX_VALUE, "60000", "files go when nobody reads them any more."),
             number("flush.messages", 0, Long.MAX_VALUE, MOST, "the broker's setting durability says what is synced."),
@@ -27,12 +24,6 @@ final class TopicHints {
             replicas("leader.replication.throttled.replicas"),
             number("local.retention.bytes", -2, Long.MAX_VALUE, "-2", "there is no remote storage."),
             number("local.retention.ms", -2, Long.MAX_VALUE, "-2", "there is no remote storage."),
-            number(
-                    "max.decompressed.message.bytes",
-                    1,
-                    Integer.MAX_VALUE,
-                    Integer.toString(Integer.MAX_VALUE),
-                    "batches are not decompressed when they are produced."),
             flag("message.downconversion.enable", "true", "records have one format."),
             hint(
                     "message.format.version",
@@ -117,9 +108,10 @@ final class TopicHints {
 
     private static TopicSetting hint(
             String name, DescribeConfig.Type type, String allowed, String usual, String why, Consumer<String> check) {
-        return new TopicSetting(name, type, allowed, NO_EFFECT + why, _ -> usual, (config, text) -> {
-            check.accept(text);
-            return config;
-        });
+        return new TopicSetting(
+                name, type, allowed, DescribeConfig.Entry.NO_EFFECT + why, _ -> usual, (config, text) -> {
+                    check.accept(text);
+                    return config;
+                });
     }
 }

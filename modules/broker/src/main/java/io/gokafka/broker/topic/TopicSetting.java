@@ -133,9 +133,9 @@ public record TopicSetting(
 
     /** Whether a setting changes what a broker does. The others are only kept and returned, for tools that set them. */
     public static boolean hasEffect(String name) {
-        return !name.equals("compression.type")
-                && !name.equals("unclean.leader.election.enable")
-                && TopicHints.ALL.stream().noneMatch(hint -> hint.name.equals(name));
+        return name.equals("errors.deadletterqueue.group.enable")
+                || (!name.equals("unclean.leader.election.enable")
+                        && TopicHints.ALL.stream().noneMatch(hint -> hint.name.equals(name)));
     }
 
     /** Whether its value is a list, separated by commas. */

@@ -1,6 +1,7 @@
 package io.gokafka.broker.topic;
 
 import io.gokafka.api.config.Quantities;
+import io.gokafka.api.record.Compression;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.broker.topic.TopicConfig.Cleanup;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -27,25 +27,22 @@ final class TopicSettings {
 
     private static final Duration LONGEST_DELAY = Duration.ofDays(365);
 
-    private static final Set<String> COMPRESSIONS =
-            Set.of(TopicConfig.BY_PRODUCER, "uncompressed", "gzip", "snappy", "lz4", "zstd");
-
     static final List<TopicSetting> EFFECTIVE = List.of(
             new TopicSetting(
                     "cleanup.policy",
                     DescribeConfig.Type.LIST,
-                    "delete, compact, or both",
+                    "delete, compact, both, or nothing",
                     "What becomes of old records: delete drops whole segments as retention.ms and retention.bytes say;"
-                            + " compact keeps the latest record of each key.",
+                            + " compact keeps the latest record of each key. An empty policy keeps all records.",
                     config -> config.cleanup().text(),
                     TopicSettings::cleanup),
             new TopicSetting(
                     "compression.type",
                     DescribeConfig.Type.STRING,
                     "producer, uncompressed, gzip, snappy, lz4, zstd",
-                    "For tools that copy the settings of topics: whatever it says, batches are kept as producers have sent them.",
-                    TopicConfig::compression,
-                    TopicSettings::compression),
+                    "The compression of stored batches. With producer, batches stay as producers send them.",
+                    config -> config.compression().typeName(),
+                    (config, text) -> config.with(config.compression().withType(text))),
             time(
                             "delete.retention.ms",
                             0,
@@ -160,8 +157,23 @@ final class TopicSettings {
                     "unclean.leader.election.enable",
                     "Whether a replica without all that was acknowledged leads when no other is there: only when an operator asks for it."));
 
+    /** Earlier versions keep these settings without an effect. Links do not follow them. */
+    private static final List<TopicSetting> OF_COMPRESSION = List.of(
+            level(Compression.GZIP, -1, 9),
+            level(Compression.LZ4, 1, 17),
+            level(Compression.ZSTD, -131_072, 22),
+            size(
+                            "max.decompressed.message.bytes",
+                            DescribeConfig.Type.INT,
+                            1,
+                            Integer.MAX_VALUE,
+                            "The largest record that is taken within a compressed batch, in bytes after decompression.")
+                    .of(
+                            c -> c.compression().maxRecordBytes(),
+                            (c, bytes) -> c.with(c.compression().withMaxRecordBytes((int) bytes))));
+
     /** With those for schemas, and those that have no effect; by name. */
-    static final List<TopicSetting> ALL = Stream.of(EFFECTIVE, SchemaSettings.ALL, TopicHints.ALL)
+    static final List<TopicSetting> ALL = Stream.of(EFFECTIVE, OF_COMPRESSION, SchemaSettings.ALL, TopicHints.ALL)
             .flatMap(List::stream)
             .sorted(Comparator.comparing(TopicSetting::name))
             .toList();
@@ -241,12 +253,15 @@ final class TopicSettings {
     }
 
     private static TopicConfig cleanup(TopicConfig config, String text) {
+        if (text.isEmpty()) {
+            return config.with(Cleanup.NONE);
+        }
         return config.with(
                 switch (String.join(",", items(text).sorted().toList())) {
                     case "delete" -> Cleanup.DELETE;
                     case "compact" -> Cleanup.COMPACT;
                     case "compact,delete" -> Cleanup.COMPACT_AND_DELETE;
-                    default -> throw new IllegalArgumentException("it names something else, or nothing");
+                    default -> throw new IllegalArgumentException("it names something else");
                 });
     }
 
@@ -263,11 +278,18 @@ final class TopicSettings {
         return Arrays.stream(text.split(",", -1)).map(String::strip).distinct();
     }
 
-    private static TopicConfig compression(TopicConfig config, String text) {
-        if (!COMPRESSIONS.contains(text)) {
-            throw new IllegalArgumentException("it is none of these");
-        }
-        return config.withCompression(text);
+    private static TopicSetting level(Compression compression, int min, int max) {
+        String name = TopicCompression.nameOf(compression);
+        return new Numeric(
+                        "compression." + name + ".level",
+                        DescribeConfig.Type.INT,
+                        min,
+                        max,
+                        "The level at which the broker compresses batches, with compression.type=" + name + ".",
+                        Long::parseLong)
+                .of(
+                        c -> c.compression().levelOf(compression),
+                        (c, level) -> c.with(c.compression().withLevel(compression, (int) level)));
     }
 
     /** What tools set that name all of Apache Kafka's settings, and is so in any case. */

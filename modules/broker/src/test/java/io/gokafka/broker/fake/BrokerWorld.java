@@ -209,7 +209,8 @@ public final class BrokerWorld implements AutoCloseable {
         groups = new CoordinatorRuntime<>(groupServices.coordinatorType(), metadata, hosted, directory, isServing::get);
         factory = new PartitionFactory(
                 slices.storage(),
-                TopicConfig.defaults(LogConfig.DEFAULT, MAX_BATCH, TopicConfig.Retention.DEFAULT),
+                topic -> TopicConfig.defaults(LogConfig.DEFAULT, MAX_BATCH, TopicConfig.Retention.DEFAULT)
+                        .with(metadata.image().configsOf(topic, SELF)),
                 new PartitionServices(
                         InstantSource.system(),
                         consensus::reachable,

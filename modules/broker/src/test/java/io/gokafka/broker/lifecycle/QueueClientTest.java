@@ -7,21 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.config.Settings;
+import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.record.Header;
-import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListOffsets;
-import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.QueueFigures;
-import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.transport.ClientTransport;
-import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.broker.config.ConfigLoader;
+import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.BuiltInFeatures;
+import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.Consumer;
@@ -51,7 +48,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,6 +65,7 @@ final class QueueClientTest {
 
     private static RunningBroker broker;
     private static GokafkaClient client;
+    private static HostedPartitions hosted;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
@@ -83,8 +80,10 @@ final class QueueClientTest {
                 "founding-wait", "0ms",
                 "group-share-min-heartbeat-interval", "50ms",
                 "shutdown-timeout", "0ms");
-        broker = BrokerStartup.start(
-                ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, BuiltInFeatures.all(), "test");
+        List<BrokerFeature> features = new ArrayList<>(BuiltInFeatures.all());
+        features.add((_, _) -> context -> hosted = context.kernel().hosted());
+        broker =
+                BrokerStartup.start(ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, features, "test");
         Await.result(broker.ready());
         client = GokafkaClient.connect(
                 ClientConfig.of(broker.info().endpoint("grpc").orElseThrow().toString()));
@@ -227,15 +226,13 @@ final class QueueClientTest {
         }
     }
 
+    /** Earlier versions and links store such a batch, which a producer cannot send. */
     private static void sendUnreadable(String topic) {
-        try (ClientTransport transport = ServiceLoader.load(ClientTransportProvider.class)
-                .findFirst()
+        Await.result(hosted.find(topic, 0)
                 .orElseThrow()
-                .open(Settings.defaults())) {
-            Await.result(transport
-                    .broker(broker.info().endpoint("grpc").orElseThrow())
-                    .submit(new Produce(topic, 0, Acks.ALL, TestBatches.unreadable(), LONG), RequestContext.LOCAL));
-        }
+                .replica()
+                .propose(TestBatches.unreadable(), ReplicaGroup.ANY_TERM)
+                .committed());
     }
 
     @Test

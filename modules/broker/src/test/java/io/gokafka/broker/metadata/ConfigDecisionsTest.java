@@ -81,7 +81,7 @@ final class ConfigDecisionsTest {
                 after(false, change("cleanup.policy", Operation.APPEND, "delete"))
                         .get("cleanup.policy"));
         RequestException empty = refusal(change("cleanup.policy", Operation.SUBTRACT, "delete"));
-        assertEquals(ErrorCode.INVALID_CONFIG, empty.code(), "a policy that is no policy");
+        assertEquals(ErrorCode.UNSUPPORTED, empty.code(), "earlier brokers cannot read an empty policy");
         assertEquals(
                 "delete,compact",
                 after(false, change("cleanup.policy", Operation.APPEND, "compact"))

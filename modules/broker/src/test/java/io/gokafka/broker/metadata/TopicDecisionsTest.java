@@ -88,11 +88,11 @@ final class TopicDecisionsTest {
     }
 
     @Test
-    void aTopicThatOnlyAFewBrokersCanKeepNowKeepsItsReplicationFactorForLater() {
+    void aBrokerThatIsDownGetsAReplicaWhenTooFewAreUpButDoesNotLead() {
         Decision<TopicCreated> decision =
-                TopicDecisions.create(three, create("t", 1, 0), Set.of(id("b")), DEFAULTS, false);
+                TopicDecisions.create(three, create("t", 1, 0), Set.of(id("b"), id("c")), DEFAULTS, false);
         assertEquals(3, decision.answer().replicationFactor());
-        assertEquals(List.of(ids("b")), decision.answer().initialVoters());
+        assertEquals(List.of(ids("b", "c", "a")), decision.answer().initialVoters());
     }
 
     @Test

@@ -9,12 +9,15 @@ import static io.gokafka.broker.fake.TestBatches.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.ControlBatch;
+import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
+import io.gokafka.api.record.RewrittenBatch;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.LogConfig;
@@ -25,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +43,7 @@ final class BatchRulesTest {
     private static final int RECORD_COUNT = 57;
 
     private static void check(RecordBatch batch) {
-        BatchRules.check(batch, DEFAULTS, TIME);
+        BatchRules.check(batch, DEFAULTS, TIME, "t");
     }
 
     private static ErrorCode refusal(RecordBatch batch) {
@@ -46,7 +51,7 @@ final class BatchRulesTest {
     }
 
     private static ErrorCode refusal(RecordBatch batch, TopicConfig config) {
-        return assertThrows(RequestException.class, () -> BatchRules.check(batch, config, TIME))
+        return assertThrows(RequestException.class, () -> BatchRules.check(batch, config, TIME, "t"))
                 .code();
     }
 
@@ -106,9 +111,11 @@ final class BatchRulesTest {
     }
 
     @Test
-    void theRecordsOfACompressedBatchAreItsReadersBusiness() {
+    void aCompressedBatchMustBeReadable() {
         for (int codec = 1; codec <= 4; codec++) {
-            check(withAttributes(codec));
+            check(compressed(plain("a", "b"), Compression.ofCode(codec)));
+            assertEquals(ErrorCode.INVALID_RECORD, refusal(withAttributes(codec)));
+            assertEquals(ErrorCode.INVALID_RECORD, refusal(compressed(withCount(2), Compression.ofCode(codec))));
         }
         assertEquals(ErrorCode.INVALID_RECORD, refusal(withAttributes(5)), "there is no such codec");
     }
@@ -121,7 +128,7 @@ final class BatchRulesTest {
             bytes.putShort(ATTRIBUTES, (short) 1);
             bytes.putLong(MAX_TIMESTAMP, -1);
         });
-        assertEquals(ErrorCode.CORRUPT_BATCH, refusal(unreadable));
+        assertEquals(ErrorCode.INVALID_RECORD, refusal(unreadable));
     }
 
     /** The memory that they take together could end the broker. */
@@ -129,7 +136,7 @@ final class BatchRulesTest {
     void ofBatchesThatUnfoldToMuchOneIsLookedIntoAtATimeAndSmallOnesDoNotWait() {
         TopicConfig compacted =
                 TopicConfig.of(Map.of("cleanup.policy", "compact", "max.message.bytes", "100000"), DEFAULTS);
-        String large = "k=" + "x".repeat(2 << 20);
+        String large = "k=" + "x".repeat(ProducedRecords.MEDIUM_BYTES);
         CompletableFuture<Boolean> unfolded = new CompletableFuture<>();
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         RecordBatch first = compressed(keyed(TIME, large), Compression.GZIP);
@@ -141,11 +148,11 @@ final class BatchRulesTest {
         });
         Await.result(unfolded);
         RecordBatch second = compressed(keyed(TIME, large), Compression.GZIP);
-        Thread waiter = Thread.ofPlatform().start(() -> BatchRules.check(second, compacted, TIME));
+        Thread waiter = Thread.ofPlatform().start(() -> BatchRules.check(second, compacted, TIME, "t"));
         try {
             Await.until("the second waits", () -> waiter.getState() == Thread.State.WAITING);
             RecordBatch small = compressed(keyed(TIME, "k=x"), Compression.GZIP);
-            Await.result(CompletableFuture.runAsync(() -> BatchRules.check(small, compacted, TIME)));
+            Await.result(CompletableFuture.runAsync(() -> BatchRules.check(small, compacted, TIME, "t")));
         } finally {
             done.complete(true);
         }
@@ -170,7 +177,7 @@ final class BatchRulesTest {
         check(at(0, "as old as can be"));
         assertEquals(ErrorCode.INVALID_TIMESTAMP, refusal(at(TIME + 3_600_001, "a")));
         TopicConfig strict = TopicConfig.of(Map.of("message.timestamp.before.max.ms", "10"), DEFAULTS);
-        BatchRules.check(at(TIME - 10, "a"), strict, TIME);
+        BatchRules.check(at(TIME - 10, "a"), strict, TIME, "t");
         assertEquals(ErrorCode.INVALID_TIMESTAMP, refusal(at(TIME - 11, "a"), strict));
         assertEquals(ErrorCode.INVALID_TIMESTAMP, refusal(at(Long.MAX_VALUE, "a")));
         assertEquals(ErrorCode.INVALID_TIMESTAMP, refusal(at(Long.MIN_VALUE, "a"), strict));
@@ -178,13 +185,14 @@ final class BatchRulesTest {
 
     @Test
     void aRecordWithoutATimestampIsTakenWhateverTheLimits() {
-        BatchRules.check(at(-1, "a"), TopicConfig.of(Map.of("message.timestamp.before.max.ms", "0"), DEFAULTS), TIME);
+        BatchRules.check(
+                at(-1, "a"), TopicConfig.of(Map.of("message.timestamp.before.max.ms", "0"), DEFAULTS), TIME, "t");
     }
 
     @Test
     void theTimeOfTheAppendIsNotForProducersToSetAndReplacesWhateverTheySet() {
         TopicConfig append = TopicConfig.of(Map.of("message.timestamp.type", "LogAppendTime"), DEFAULTS);
-        BatchRules.check(at(Long.MAX_VALUE, "a"), append, TIME);
+        BatchRules.check(at(Long.MAX_VALUE, "a"), append, TIME, "t");
         assertEquals(ErrorCode.INVALID_TIMESTAMP, refusal(withAttributes(0x08), append));
     }
 
@@ -214,7 +222,7 @@ final class BatchRulesTest {
             bytes.putLong(BASE_TIMESTAMP, TIME + 60);
             bytes.put(RecordBatch.HEADER_SIZE + 2, (byte) 119); // 60 before it
         });
-        BatchRules.check(copied, TopicConfig.of(Map.of("message.timestamp.after.max.ms", "10"), DEFAULTS), TIME);
+        BatchRules.check(copied, TopicConfig.of(Map.of("message.timestamp.after.max.ms", "10"), DEFAULTS), TIME, "t");
         assertEquals(TIME, copied.maxTimestamp());
         assertEquals(TIME, copied.records().getFirst().timestamp());
     }
@@ -235,8 +243,76 @@ final class BatchRulesTest {
         assertEquals(List.of(1, 3), wrong(compressed(batch, Compression.GZIP), append), "without a key");
     }
 
+    @Test
+    void theHeadersOfEachRecordAreChecked() {
+        assertEquals(
+                ErrorCode.INVALID_RECORD,
+                refusal(changed(plain("a"), bytes -> bytes.put(bytes.limit() - 1, (byte) 2))));
+    }
+
+    @Test
+    void recordsWithWrongOffsetsAreNumberedAgain() {
+        RecordBatch wrong = changed(plain("a", "b"), bytes -> bytes.put(RecordBatch.HEADER_SIZE + 3, (byte) 2));
+
+        RecordBatch stored = BatchRules.check(wrong, DEFAULTS, TIME, "t");
+
+        assertEquals(plain("a", "b").buffer(), stored.buffer());
+    }
+
+    @Test
+    void theTopicsCompressionKeepsTheRecordsAndTheProducer() {
+        List<String> types = List.of("uncompressed", "gzip", "snappy", "lz4", "zstd");
+        for (Compression sent : Compression.values()) {
+            for (String type : types) {
+                TopicConfig topic = DEFAULTS.with(Map.of(
+                        "compression.type", type, "compression.lz4.level", "17", "compression.zstd.level", "22"));
+
+                RecordBatch stored = BatchRules.check(compressed(by(7, 3, "a", "b"), sent), topic, TIME, "t");
+
+                stored.verify();
+                assertEquals(types.indexOf(type), stored.compression().code());
+                assertEquals(
+                        by(7, 3, "a", "b").buffer(),
+                        RewrittenBatch.compressed(RawRecords.of(stored), Compression.NONE, 0)
+                                .buffer());
+            }
+        }
+    }
+
+    @Test
+    void aHigherLevelCompressesMore() {
+        String text =
+                IntStream.range(0, 5000).mapToObj(i -> "order " + i * i % 977).collect(Collectors.joining());
+        Map.of("gzip", List.of("1", "9"), "lz4", List.of("9", "17"), "zstd", List.of("-5", "19"))
+                .forEach((type, levels) -> {
+                    List<Integer> sizes = levels.stream()
+                            .map(level -> DEFAULTS.with(Map.of(
+                                    "compression.type",
+                                    type,
+                                    "compression." + type + ".level",
+                                    level,
+                                    "max.message.bytes",
+                                    "100000")))
+                            .map(topic -> BatchRules.check(plain(text), topic, TIME, "t")
+                                    .sizeInBytes())
+                            .toList();
+                    assertTrue(sizes.getLast() < sizes.getFirst(), type + sizes);
+                });
+    }
+
+    @Test
+    void whatABatchDecompressesToIsBounded() {
+        RecordBatch batch = compressed(plain("a", "x".repeat(5000)), Compression.GZIP);
+        assertEquals(List.of(1), wrong(batch, DEFAULTS.with(Map.of("max.decompressed.message.bytes", "4000"))));
+        assertEquals(
+                ErrorCode.RECORD_TOO_LARGE, refusal(batch, DEFAULTS.with(Map.of("compression.type", "uncompressed"))));
+        RecordBatch bomb =
+                compressed(RecordBatchBuilder.single(TIME, null, new byte[64 << 20], List.of()), Compression.ZSTD);
+        assertEquals(ErrorCode.RECORD_TOO_LARGE, refusal(bomb, DEFAULTS.with(Map.of("max.message.bytes", "100000"))));
+    }
+
     private static List<Integer> wrong(RecordBatch batch, TopicConfig config) {
-        return assertThrows(RequestException.class, () -> BatchRules.check(batch, config, TIME))
+        return assertThrows(RequestException.class, () -> BatchRules.check(batch, config, TIME, "t"))
                 .failure()
                 .records();
     }

@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.ListOffsets;
+import io.gokafka.tck.consensus.Await;
 import java.nio.ByteBuffer;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
@@ -93,7 +95,11 @@ final class CompressedSearchTest {
         for (int i = RecordBatch.HEADER_SIZE; i < damaged.limit(); i++) {
             damaged.put(i, (byte) 0x7f);
         }
-        world.produced(sealed(damaged));
+        // Earlier versions and links store such a batch.
+        Await.result(world.partition()
+                .replica()
+                .propose(sealed(damaged), ReplicaGroup.ANY_TERM)
+                .committed());
 
         assertEquals(exact(0, 0), atTime(0));
         assertEquals(approximate(0, 0), atTime(5));

@@ -91,7 +91,7 @@ final class PartitionWorld implements AutoCloseable {
             TableBudget tables,
             SchemaCheck schemas) {
         this.services = new PartitionServices(
-                () -> now, () -> reachable, FORGOTTEN_AFTER, new Hurried(), room, transactions, tables, schemas);
+                () -> now, () -> reachable, () -> FORGOTTEN_AFTER, new Hurried(), room, transactions, tables, schemas);
         this.disk = disk;
         this.leads = leads;
         this.storage = disk.get();

@@ -140,8 +140,7 @@ final class TopicConfigTest {
         Map<String, String> set = Map.of(
                 "flush.ms", "1000",
                 "preallocate", "true",
-                "leader.replication.throttled.replicas", "0:1,1:2",
-                "compression.zstd.level", "19");
+                "leader.replication.throttled.replicas", "0:1,1:2");
         TopicConfig.check(set, true);
         assertEquals(DEFAULTS, TopicConfig.of(set, DEFAULTS));
     }
@@ -212,8 +211,9 @@ final class TopicConfigTest {
                 Cleanup.COMPACT_AND_DELETE,
                 of("cleanup.policy", "delete, compact").cleanup());
         assertEquals(DEFAULTS.log(), of("max.compaction.lag.ms", "50").effectiveLog(), "it is not compacted");
-        for (String policy : List.of("", "shred", "compact,shred")) {
-            assertTrue(refusal("cleanup.policy", policy).contains("delete, compact, or both"));
+        assertEquals(Cleanup.NONE, of("cleanup.policy", "").cleanup());
+        for (String policy : List.of(",", "shred", "compact,shred")) {
+            assertTrue(refusal("cleanup.policy", policy).contains("delete, compact, both"));
         }
     }
 

@@ -6,6 +6,7 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.text.JsonWriter;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -64,5 +65,10 @@ final class BrokerViews {
         new TreeMap<>(broker.endpoints()).forEach((name, address) -> json.field(name, address.toString()));
         json.endObject();
         broker.rack().ifPresent(rack -> json.field("rack", rack));
+    }
+
+    /** The only plain argument of a command, if there is one. */
+    static Optional<BrokerId> optionalId(Invocation invocation) {
+        return invocation.plain().left() == 0 ? Optional.empty() : Optional.of(id(invocation));
     }
 }

@@ -54,6 +54,9 @@ public final class Commands {
             new CommandSpec("brokers list", "", "list the brokers of the cluster"),
             new CommandSpec("brokers describe", "ID", "show a broker's version, plugins, replicas and disk use"),
             new CommandSpec("brokers logs", "ID", "show the size of each log on a broker"),
+            new CommandSpec(
+                    "brokers settings", "[ID]", "show the defaults of topics and the limits, with their sources"),
+            new CommandSpec("brokers alter", "[ID]", "change those settings while the brokers run"),
             new CommandSpec("brokers log-level", "ID [LEVEL]", "show or change how much a running broker logs"),
             new CommandSpec(
                     "brokers throttle", "[ID]", "show or change how fast partitions are copied to new replicas"),
@@ -148,6 +151,8 @@ public final class Commands {
             case "brokers list" -> new BrokersListCommand();
             case "brokers describe" -> new BrokersDescribeCommand();
             case "brokers logs" -> new BrokersLogsCommand();
+            case "brokers settings" -> new BrokersSettingsCommand();
+            case "brokers alter" -> new BrokersAlterCommand();
             case "brokers log-level" -> new BrokersLogLevelCommand();
             case "brokers throttle" -> new BrokersThrottleCommand();
             case "brokers balance" -> new BrokersBalanceCommand();

@@ -9,10 +9,13 @@ import io.gokafka.client.RebalanceListener;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * Commits the offsets of records that were written out: once a second, when a partition is given up, and at the end. Output is
+ * Commits how far each assigned partition was written out, or where its reading began: once a second, when a partition is given up, and at the end. Output is
  * flushed before each commit, so that a crash can only repeat records, not lose them. For one thread.
  */
 final class GroupCommits implements RebalanceListener {
@@ -22,12 +25,37 @@ final class GroupCommits implements RebalanceListener {
     private final boolean enabled;
     private final Runnable flush;
     private final Map<TopicPartition, Long> next = new HashMap<>();
+    private final Set<TopicPartition> started = new HashSet<>();
     private long last = System.nanoTime();
 
     GroupCommits(Consumer consumer, boolean enabled, Runnable flush) {
         this.consumer = consumer;
         this.enabled = enabled;
         this.flush = flush;
+    }
+
+    /**
+     * Notes where the reading of each partition has begun. Without that commit, the next run with {@code --from end} would skip what is written
+     * in between.
+     *
+     * @param polled the records of the last poll, before any of them is written
+     */
+    void noteStarts(List<ConsumerRecord> polled) {
+        if (enabled && !started.containsAll(consumer.assignment())) {
+            polled.forEach(record -> noteStart(record.topicPartition(), record.offset()));
+            consumer.knownPositions().forEach(this::noteStart);
+        }
+    }
+
+    private void noteStart(TopicPartition partition, long offset) {
+        if (started.add(partition)) {
+            next.put(partition, offset);
+        }
+    }
+
+    @Override
+    public void onAssigned(Collection<TopicPartition> partitions) {
+        started.removeAll(partitions);
     }
 
     /** A record was written. */

@@ -79,6 +79,7 @@ final class Reading {
         }
         while (!stopped && !sink.isFull() && (plan.follow() || !atEnd())) {
             List<ConsumerRecord> records = consumer.poll(POLL);
+            commits.noteStarts(records);
             records.forEach(this::hand);
             if (plan.follow() || records.isEmpty()) {
                 sink.flush(); // somebody may be watching
@@ -86,6 +87,7 @@ final class Reading {
             commits.commitWhenDue();
         }
         sink.flush();
+        commits.noteStarts(List.of());
         commits.commit();
     }
 
@@ -105,6 +107,7 @@ final class Reading {
             partitions.forEach(this::end);
         }
         consumer.assign(partitions);
+
         if (!plan.inGroup()) {
             seek(partitions, plan.start().orElseGet(StartPosition.Beginning::new));
         }

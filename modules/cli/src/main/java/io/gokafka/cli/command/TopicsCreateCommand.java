@@ -81,7 +81,7 @@ final class TopicsCreateCommand implements Command {
             long missing = NewTopic.withoutLeader(topic);
             String text = "created topic " + name + " with "
                     + Amounts.plural(topic.partitions().size(), "partition") + ", replication factor "
-                    + topic.replicationFactor()
+                    + factor(topic)
                     + (missing == 0
                             ? ""
                             : "; " + missing + " of them have no leader yet: they are still being made, or brokers are"
@@ -89,6 +89,14 @@ final class TopicsCreateCommand implements Command {
             output.showLine(invocation.out(), text, json -> TopicViews.json(json, topic));
         }
         return ExitCode.OK;
+    }
+
+    private static String factor(Metadata.Topic topic) {
+        int made = topic.partitions().getFirst().replicas().size();
+        return made
+                + (made < topic.replicationFactor()
+                        ? " (rises to " + topic.replicationFactor() + " as brokers join)"
+                        : "");
     }
 
     /** The new topic; empty when there is one of the name, and that is as good. */

@@ -148,6 +148,17 @@ public final class DefaultConsumer implements Consumer {
     }
 
     @Override
+    public Map<TopicPartition, Long> knownPositions() {
+        thread.enter();
+        try {
+            checkOpen();
+            return reader.positions();
+        } finally {
+            thread.leave();
+        }
+    }
+
+    @Override
     public long position(TopicPartition partition) {
         thread.enter();
         try {

@@ -5,6 +5,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.client.cluster.Leader;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** What other threads tell the consumer's thread; it alone changes the consumer's state. */
 sealed interface Event {
@@ -33,7 +34,7 @@ sealed interface Event {
         Wanted wanted();
 
         /** There are records, or there is nothing new. */
-        record Records(Wanted wanted, Chunk chunk) implements Part {}
+        record Records(Wanted wanted, Chunk chunk, Optional<UUID> topicId) implements Part {}
 
         /** It failed. */
         record Failed(Wanted wanted, Failure why) implements Part {}

@@ -156,7 +156,8 @@ final class Fetcher {
         }
         try {
             AbortedBatches aborted = new AbortedBatches(result.aborted());
-            return new Event.Part.Records(wanted, Chunk.decode(result.records().toBuffer(), aborted, wanted.offset()));
+            return new Event.Part.Records(
+                    wanted, Chunk.decode(result.records().toBuffer(), aborted, wanted.offset()), result.topicId());
         } catch (InvalidBatchException e) {
             String where = wanted.state().partition() + " from offset " + wanted.offset();
             return new Event.Part.Failed(wanted, Failure.of(ErrorCode.CORRUPT_BATCH, where + ": " + e.getMessage()));

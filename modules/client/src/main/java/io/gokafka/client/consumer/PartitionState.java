@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,10 @@ final class PartitionState {
     private final TopicPartition partition;
     private final Deque<Chunk> chunks = new ArrayDeque<>();
     private @Nullable StartRule rule;
+
+    /** The topic that the position belongs to; unknown until the first fetch after a seek. */
+    private @Nullable UUID topicId;
+
     private long position;
     /** Where it was when the last transaction was committed with what was read, or it went elsewhere. */
     private long settled;
@@ -80,6 +85,7 @@ final class PartitionState {
 
     /** Goes on elsewhere; forgets what was read ahead. */
     void seek(StartRule newRule) {
+        topicId = null;
         isSought = false;
         rule = newRule;
         forget();
@@ -88,6 +94,7 @@ final class PartitionState {
     /** Goes on at an offset that the application chose. */
     void seek(long offset) {
         forget();
+        topicId = null;
         isSought = true;
         goOnAt(offset);
     }
@@ -95,6 +102,23 @@ final class PartitionState {
     /** A broker says that the offset is out of range: find out whether that is so, after what was read ahead is used up. */
     void recheck() {
         rule = new StartRule.Recheck(fetchOffset, isSought);
+    }
+
+    /** Notes which topic a fetch has read. Returns whether the topic was deleted and created again since the fetch before. */
+    boolean isAnotherTopic(UUID read) {
+        UUID before = topicId;
+        topicId = read;
+        return before != null && !before.equals(read);
+    }
+
+    /** The state after a new assignment: without a committed offset, it goes on where this state's last commit was. */
+    PartitionState resumed(boolean commitsItself) {
+        boolean isKnown = topicId != null && position().isPresent();
+        PartitionState next = new PartitionState(
+                partition,
+                isKnown ? new StartRule.Resume(commitsItself ? position : settled) : new StartRule.Committed());
+        next.topicId = topicId;
+        return next;
     }
 
     /** The position was found. */

@@ -14,7 +14,10 @@ import io.gokafka.client.cluster.Caller;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -31,6 +34,7 @@ final class Positioner {
     private final ConsumerConfig config;
     private final Caller caller;
     private final Consumer<Event> events;
+    private final Map<String, UUID> firstRead = new ConcurrentHashMap<>();
 
     Positioner(ConsumerConfig config, Caller caller, Consumer<Event> events) {
         this.config = config;
@@ -42,6 +46,11 @@ final class Positioner {
         TopicPartition partition() {
             return state.partition();
         }
+    }
+
+    /** A fetch has read the topic with this id. */
+    void noteRead(String topic, UUID id) {
+        firstRead.putIfAbsent(topic, id);
     }
 
     /** Starts to look for the positions that are not known. */
@@ -131,7 +140,15 @@ final class Positioner {
     }
 
     private long configured(TopicPartition partition) {
-        return config.startFrom() == StartFrom.EARLIEST ? earliest(partition) : latest(partition);
+        return config.startFrom() == StartFrom.EARLIEST || wasCreatedAgain(partition.topic())
+                ? earliest(partition)
+                : latest(partition);
+    }
+
+    /** Each record of such a topic is newer than this consumer's start. */
+    private boolean wasCreatedAgain(String topic) {
+        UUID first = firstRead.get(topic);
+        return first != null && !first.equals(caller.topic(topic, false).id());
     }
 
     private long earliest(TopicPartition partition) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +45,10 @@ final class Reader {
     private final Map<TopicPartition, PartitionState> states = new LinkedHashMap<>();
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private final Map<TopicPartition, Trouble> troubles = new LinkedHashMap<>();
+
+    /** Partitions of a topic that was created again. The group revokes them once, and drops what was committed until then. */
+    private final Map<TopicPartition, PartitionState> createdAgain = new HashMap<>();
+
     private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicBoolean nudged = new AtomicBoolean();
     private final Fetcher fetcher;
@@ -68,7 +73,14 @@ final class Reader {
 
     /** Begins to read partitions, from the committed offset if there is one; those that are read already stay as they are. */
     void add(Collection<TopicPartition> partitions) {
-        partitions.forEach(p -> states.computeIfAbsent(p, tp -> new PartitionState(tp, new StartRule.Committed())));
+        partitions.forEach(p -> states.computeIfAbsent(p, this::newState));
+    }
+
+    private PartitionState newState(TopicPartition partition) {
+        PartitionState before = createdAgain.remove(partition);
+        return before == null
+                ? new PartitionState(partition, new StartRule.Committed())
+                : before.resumed(config.autoCommit());
     }
 
     /** Stops to read all other partitions. */
@@ -250,7 +262,15 @@ final class Reader {
             return;
         }
         switch (part) {
-            case Event.Part.Records(Event.Wanted wanted, Chunk chunk) -> {
+            case Event.Part.Records(Event.Wanted wanted, Chunk chunk, Optional<UUID> topicId) -> {
+                topicId.ifPresent(
+                        id -> positioner.noteRead(wanted.state().partition().topic(), id));
+                if (topicId.filter(wanted.state()::isAnotherTopic).isPresent()) {
+                    config.group()
+                            .ifPresent(_ -> createdAgain.put(wanted.state().partition(), wanted.state()));
+                    wanted.state().seek(new StartRule.Earliest()); // each record of the new topic is unread
+                    return;
+                }
                 wanted.state().add(chunk);
                 if (isAnyReplica() && chunk.nextOffset() <= wanted.offset()) {
                     wanted.state().askAnother();

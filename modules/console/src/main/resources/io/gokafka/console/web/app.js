@@ -5,7 +5,7 @@ import { call, changed, useApi } from './api.js';
 import { Field, Form } from './forms.js';
 import { Links, Loaded, Title } from './ui.js';
 import { Access } from './pages/access.js';
-import { Broker, Brokers } from './pages/brokers.js';
+import { Broker, Brokers, BrokerSettings } from './pages/brokers.js';
 import { Group, Groups } from './pages/groups.js';
 import { Queue, Queues } from './pages/queues.js';
 import { Overview } from './pages/overview.js';
@@ -18,7 +18,7 @@ const NotFound = () => html`<${Title} text="No such page" /><p>There is nothing 
 
 /** By the first part of the address: the page of all, and that of one by its name. */
 const PAGES = new Map([
-  ['', [Overview]], ['topics', [Topics, Topic]], ['groups', [Groups, Group]], ['queues', [Queues, Queue]], ['brokers', [Brokers, Broker]], ['access', [Access]], ['login', [Login]],
+  ['', [Overview]], ['topics', [Topics, Topic]], ['groups', [Groups, Group]], ['queues', [Queues, Queue]], ['brokers', [Brokers, Broker]], ['settings', [BrokerSettings, BrokerSettings]], ['access', [Access]], ['login', [Login]],
   ['schemas', [Schemas, Subject]], ['transactions', [Transactions, Transaction]], ['quotas', [Quotas]],
 ]);
 

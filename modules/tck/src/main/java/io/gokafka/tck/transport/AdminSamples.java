@@ -1,14 +1,17 @@
 package io.gokafka.tck.transport;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.AlterTopicConfig.Operation;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DescribeBrokerConfig;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeConfig.Resource;
+import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.ErrorCode;
@@ -95,6 +98,13 @@ final class AdminSamples {
                 new Sample(new AlterTopicConfig("orders", List.of(), false, false), new AlterTopicConfig.Result()),
                 new Sample(new AlterGroupConfig("größe \n€", changes, true, true), new AlterGroupConfig.Result()),
                 new Sample(new AlterGroupConfig("", List.of(), false, false), new AlterGroupConfig.Result()),
+                new Sample(
+                        new AlterBrokerConfig(Optional.of(Samples.NODE2), changes, true, true),
+                        new AlterBrokerConfig.Result()),
+                new Sample(new DescribeBrokerConfig(Optional.empty()), new DescribeBrokerConfig.Result(entries)),
+                new Sample(
+                        new DescribeNewTopicConfig("orders", Map.of("retention.ms", "5")),
+                        new DescribeNewTopicConfig.Result(entries)),
                 new Sample(new ListConfiguredGroups(), new ListConfiguredGroups.Result(List.of("a", "größe \n€"))),
                 new Sample(new DescribeConfig(new Resource.Group("größe \n€")), new DescribeConfig.Result(entries)),
                 new Sample(new DescribeConfig(new Resource.Topic("größe-€")), new DescribeConfig.Result(entries)),

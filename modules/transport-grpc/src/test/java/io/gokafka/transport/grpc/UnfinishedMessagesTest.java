@@ -12,6 +12,7 @@ import io.gokafka.api.transport.TransportContext;
 import io.gokafka.tck.transport.ScriptedBroker;
 import io.gokafka.transport.grpc.proto.LogGrpc;
 import io.gokafka.transport.grpc.proto.ProduceRequest;
+import io.gokafka.transport.grpc.proto.ProduceResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -67,7 +69,7 @@ final class UnfinishedMessagesTest {
             try {
                 for (int i = 0; i < 400; i++) {
                     greedy.call(2 * i + 1);
-                    greedy.message(2 * i + 1, MESSAGE, i % 2); // a whole message waits for the end of its call
+                    greedy.message(2 * i + 1, MESSAGE, 0); // a whole message waits for the end of its call
                     sent.incrementAndGet();
                 }
             } catch (IOException _) {
@@ -149,6 +151,28 @@ final class UnfinishedMessagesTest {
         }
 
         answers.forEach(answer -> assertEquals(STORED, answer.join()));
+    }
+
+    @Test
+    void manyLargeCallsOfOneConnectionAllEnd() throws Exception {
+        ManagedChannel channel = NettyChannelBuilder.forAddress(
+                        "127.0.0.1", server.boundAddress().port())
+                .usePlaintext()
+                .disableRetry()
+                .build();
+        clients.add(channel::shutdownNow);
+        List<ProduceRequest> requests = List.of(
+                ProduceRequests.batchOf(20_000), ProduceRequests.batchOf(500_000), ProduceRequests.batchOf(3 << 20));
+        List<Future<ProduceResponse>> calls = new ArrayList<>();
+        for (int i = 0; i < 60; i++) {
+            calls.add(LogGrpc.newFutureStub(channel).produce(requests.get(i % 3)));
+        }
+        calls.remove(2).cancel(true);
+        calls.remove(40).cancel(true);
+
+        for (Future<ProduceResponse> call : calls) {
+            assertEquals(STORED.baseOffset(), call.get().getBaseOffset());
+        }
     }
 
     private RawHttp2 connect() throws IOException {

@@ -45,6 +45,7 @@ class MetadataFuzzTest {
                     new ClusterRecord.ReplicasMoved(ID, 1, List.of(A), 1, BOTH),
                     new ClusterRecord.LeaderChanged(ID, 0, A, 3),
                     new ClusterRecord.ProducerIdsTaken(1000),
+                    new ClusterRecord.BrokerConfigured(Optional.empty(), Map.of("log.retention.ms", "5")),
                     new ClusterRecord.ThrottleSet(new DescribeThrottles.Throttle(
                             Optional.of(new BrokerId("node1")), OptionalLong.of(1_000), OptionalLong.empty())),
                     new ClusterRecord.GroupConfigured("group", Map.of("consumer.session.timeout.ms", "50000")),

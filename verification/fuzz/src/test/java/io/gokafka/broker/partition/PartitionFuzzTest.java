@@ -35,7 +35,7 @@ class PartitionFuzzTest {
                 TopicConfig.defaults(LogConfig.DEFAULT, 1 << 20, TopicConfig.Retention.DEFAULT));
         Fuzz.of("produced-batch", bytes -> {
                     RecordBatch batch = RecordBatch.at(ByteBuffer.wrap(bytes));
-                    BatchRules.check(batch, config, SampleBatches.TIME);
+                    BatchRules.check(batch, config, SampleBatches.TIME, "t");
                     assertDoesNotThrow(() -> {
                         batch.verify();
                         new PartitionState(CLOCK).apply(batch);

@@ -50,7 +50,7 @@ public class BatchValidation extends Measured {
 
     private RecordBatch checked(TopicConfig topic) {
         RecordBatch batch = RecordBatch.at(bytes);
-        BatchRules.check(batch, topic, ClientBatches.TIME);
+        BatchRules.check(batch, topic, ClientBatches.TIME, "t");
         return batch;
     }
 }

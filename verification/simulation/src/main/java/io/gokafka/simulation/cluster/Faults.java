@@ -127,6 +127,7 @@ final class Faults {
             case LONG_OUTAGE -> longOutage(machine);
             case MOVE -> {
                 operator.setAnyThrottle();
+                operator.setAnyDefault();
                 if (chance.below(4) == 0) {
                     operator.moveManyPartitions();
                 } else {

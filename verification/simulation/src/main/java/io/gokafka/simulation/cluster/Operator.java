@@ -2,7 +2,9 @@ package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterThrottle;
+import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DrainBroker;
 import io.gokafka.api.request.ErrorCode;
@@ -122,6 +124,22 @@ final class Operator {
             var _ = ask(request);
         } catch (RequestException e) {
             Story.tell(() -> "no throttle: " + e.getMessage());
+        }
+    }
+
+    /** Asks once for a default of a broker or of the cluster that no topic's records depend on. */
+    void setAnyDefault() throws InterruptedException {
+        Optional<BrokerId> broker = Optional.of(
+                        cluster.any(cluster.machines(Machine.Duty.MEMBER)).id())
+                .filter(_ -> cluster.chance().below(2) == 0);
+        AlterTopicConfig.Change change = new AlterTopicConfig.Change(
+                "message.max.bytes",
+                AlterTopicConfig.Operation.SET,
+                Optional.of(cluster.any(List.of("2000000", "3000000"))));
+        try {
+            var _ = ask(new AlterBrokerConfig(broker, List.of(change), false, false));
+        } catch (RequestException e) {
+            Story.tell(() -> "no default: " + e.getMessage());
         }
     }
 

@@ -2,6 +2,7 @@ package io.gokafka.simulation.world;
 
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.broker.topic.SchemaDemands;
+import io.gokafka.broker.topic.TopicCompression;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.raft.RaftSettings;
 import java.time.Duration;
@@ -97,7 +98,7 @@ public record Scenario(
                 new TopicConfig.Timestamps(false, Long.MAX_VALUE, Long.MAX_VALUE),
                 TopicConfig.Cleanup.DELETE,
                 TopicConfig.Compaction.DEFAULT,
-                "producer",
+                TopicCompression.DEFAULT,
                 SchemaDemands.NONE);
     }
 

@@ -42,6 +42,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,12 +169,25 @@ final class ClassicCoordinator {
                 .or(group::classic);
     }
 
+    /** On the state's thread: the groups in their first rebalance, of which nothing is stored yet. */
+    Stream<Group> unstored(GroupsState state) {
+        groups.belongTo(leadership.get());
+        return groups.names().stream()
+                .sorted()
+                .map(state::group)
+                .filter(group -> group.isVoid() && current(group).isPresent());
+    }
+
     /** On the state's thread: what the group is doing, if it is a classic one. */
     Optional<GroupState> state(Group group) {
         return current(group)
                 .map(now -> live(group)
                         .map(LiveGroup::state)
-                        .orElse(now.members().isEmpty() ? GroupState.EMPTY : GroupState.STABLE));
+                        .orElse(now.members().isEmpty() ? GroupState.EMPTY : storedState(group)));
+    }
+
+    private GroupState storedState(Group group) {
+        return groups.rebalancesSoon(group.name()) ? GroupState.PREPARING_REBALANCE : GroupState.STABLE;
     }
 
     /** On the state's thread: what people are told of the group, if it is a classic one. */

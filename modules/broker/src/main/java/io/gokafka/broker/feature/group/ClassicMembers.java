@@ -44,7 +44,7 @@ record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions
      * Joins, or joins again.
      *
      * @param newId the id of a member that has none yet
-     * @return the answer; empty when the group has become a classic one by it, which has to be asked then
+     * @return the answer; empty when the group has become a classic group that rebalances, which has to be asked then
      */
     Outcome<Optional<JoinGroup.Result>> join(
             Group group, JoinGroup request, RequestContext caller, String newId, long now) {
@@ -67,9 +67,10 @@ record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions
         int known = entrant.before().map(Member::epoch).orElse(0);
         Entrant.Progress progress = entrant.proceed(group, known, Optional.of(told.owned()), topics, now);
         Outcome<Boolean> next = migration.downgrading(group, new Outcome<>(progress.changes(), true));
-        boolean becameClassic = next.changes().size() > progress.changes().size();
+        boolean rebalances =
+                next.changes().size() > progress.changes().size() && !Downgrade.keepsAssignment(group, next.changes());
         return new Outcome<>(
-                next.changes(), becameClassic ? Optional.empty() : Optional.of(joined(id, progress.member())));
+                next.changes(), rebalances ? Optional.empty() : Optional.of(joined(id, progress.member())));
     }
 
     /** Tells the assignment. */

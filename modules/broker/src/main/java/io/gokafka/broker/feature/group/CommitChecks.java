@@ -49,7 +49,7 @@ record CommitChecks(ClassicCoordinator classic) {
 
     /** Anybody, but one that claims to be a member has to be one, and up to date. */
     static void checkFetch(Group group, Optional<CommitOffsets.Member> by) {
-        if (by.isEmpty() || group.classic().isPresent()) {
+        if (by.isEmpty() || group.isVoid() || group.classic().isPresent()) {
             return;
         }
         CommitOffsets.Member claimed = by.get();

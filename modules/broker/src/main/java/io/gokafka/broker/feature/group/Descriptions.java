@@ -14,13 +14,17 @@ import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupHeader;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Member;
+import io.gokafka.broker.feature.group.state.PartitionSets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What people are told of groups; for the state's thread. */
 record Descriptions(ClassicCoordinator classic) {
     ListGroups.Result list(GroupsState state) {
-        return new ListGroups.Result(state.groups().stream().map(this::brief).toList());
+        return new ListGroups.Result(Stream.concat(state.groups().stream(), classic.unstored(state))
+                .map(this::brief)
+                .toList());
     }
 
     /** Throws {@link RequestException} with {@code UNKNOWN_GROUP}. */
@@ -93,7 +97,7 @@ record Descriptions(ClassicCoordinator classic) {
                 member.who().remote(),
                 member.epoch(),
                 List.copyOf(member.wants().topics()),
-                List.copyOf(member.assigned()),
+                List.copyOf(PartitionSets.union(member.assigned(), member.revoking())),
                 more);
     }
 

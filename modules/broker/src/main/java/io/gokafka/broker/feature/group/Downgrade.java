@@ -37,6 +37,20 @@ record Downgrade(GroupSettings settings) {
         return ChangeSize.of(all) <= ChangeSize.MAX ? all : changes;
     }
 
+    /** Whether a downgrade needs no rebalance: a static member has only changed its protocol, and each member has its target. */
+    static boolean keepsAssignment(Group before, List<GroupRecord> changes) {
+        return changes.stream()
+                        .noneMatch(change -> change instanceof GroupRecord.Header header
+                                && header.header().isPresent())
+                && before.members().entrySet().stream()
+                        .allMatch(each -> each.getValue()
+                                .isStable(
+                                        each.getValue().isAway()
+                                                ? each.getValue().epoch()
+                                                : before.header().epoch(),
+                                        before.target(each.getKey())));
+    }
+
     private static boolean hasClassicMembers(Group group) {
         return group.members().values().stream().anyMatch(m -> m.classic().isPresent());
     }

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CommitOffsets;
@@ -111,7 +112,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         this.partition = transactions.partition();
         this.operations = operations;
         this.clock = clock;
-        Topics topics = new Topics(view);
+        Topics topics = new Topics(view, transactions.level());
         HeartbeatTimes heartbeats = new HeartbeatTimes(overrides, settings);
         this.classic = new ClassicCoordinator(operations, settings, clock, timeouts);
         this.writer = new GroupWriter(
@@ -269,6 +270,15 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     /** The offsets that wait for the end of transactions on this replica. Not confirmed: some may have ended, and some may be missing. */
     public CompletableFuture<List<WaitingOffsets>> waitingOffsets() {
         return operations.readUnconfirmed(WaitingOffsets::in);
+    }
+
+    GroupWriter writer() {
+        return writer;
+    }
+
+    @Override
+    public RecordBatch forConsumers(RecordBatch stored) {
+        return KafkaOffsetsFormat.of(stored);
     }
 
     /** Reads offsets. */

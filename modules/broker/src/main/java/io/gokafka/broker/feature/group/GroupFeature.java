@@ -79,6 +79,9 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
                 .addTo(context.requests());
         context.addJob(Worker.of(
                 "recovered-offsets", RecoveredOffsets.INTERVAL, () -> recovered.storeAll(coordinators.leading())));
+        RepeatedOffsets repeated = new RepeatedOffsets(kernel.hosted(), clock);
+        context.addJob(Worker.of(
+                "repeated-offsets", RepeatedOffsets.INTERVAL, () -> repeated.afterTruncations(coordinators.leading())));
         new GroupConfigHandlers(kernel.metadata(), kernel.leader(), settings).addTo(context.requests());
         context.find(TransactionOutcomes.class).ifPresent(outcomes -> {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);

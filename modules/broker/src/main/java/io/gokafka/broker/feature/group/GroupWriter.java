@@ -56,9 +56,11 @@ record GroupWriter(Decider<GroupsState> decider, ClassicCoordinator classic, int
         Decision<T> encoded = outcome.toDecision();
         checkSize(encoded);
         CoordinatorResult<T> result = CoordinatorResult.of(encoded.records(), outcome.answer());
-        return followClassic(name, outcome.changes())
-                ? result.then(answer -> rebalanceSoon(name).thenApply(_ -> answer))
-                : result;
+        if (!followClassic(name, outcome.changes())) {
+            return result;
+        }
+        boolean rebalances = !Downgrade.keepsAssignment(state.group(name), outcome.changes());
+        return result.then(answer -> handOver(name, rebalances).thenApply(_ -> answer));
     }
 
     /** Releases the waiting requests of a group that leaves the classic protocol. Returns whether the group changes to the classic protocol. */
@@ -75,9 +77,13 @@ record GroupWriter(Decider<GroupsState> decider, ClassicCoordinator classic, int
         return became;
     }
 
-    private CompletableFuture<Boolean> rebalanceSoon(String name) {
+    private CompletableFuture<Boolean> handOver(String name, boolean rebalances) {
         return operations().readUnconfirmed(state -> {
-            classic.rebalanceSoon(name);
+            if (rebalances) {
+                classic.rebalanceSoon(name);
+            } else {
+                classic.release(name);
+            }
             return true;
         });
     }

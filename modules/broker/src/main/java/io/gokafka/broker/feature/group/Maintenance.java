@@ -132,7 +132,7 @@ final class Maintenance {
         return state.groups().stream()
                 .filter(group -> !overdue(group).isEmpty()
                         || group.header().isUnfinished()
-                        || (topicsToo && membership.isOutdated(group)))
+                        || ((topicsToo || group.header().awaitsRevocation()) && membership.isOutdated(group)))
                 .map(Group::name)
                 .toList();
     }

@@ -56,6 +56,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
             Group group, CommitOffsets request, long now, ProducerIdentity producer, long transaction) {
         checks.checkInTransaction(group, request.member(), request.offsets().keySet());
         checkRoomToWait(group, producer.id(), request.offsets().keySet());
+        request.offsets().keySet().forEach(partition -> refuseIfCreatedAgain(group, partition.topic()));
         Outcome<CommitOffsets.Result> stored = store(
                 group,
                 request,
@@ -82,6 +83,15 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         GroupRecord.End earlier = endOf(group, marker, own - 1, false);
         boolean hasLeftovers = marker.commits() && own > 1 && group.pending().isEndedBy(earlier);
         return new Outcome<>(hasLeftovers ? List.of(earlier, end) : List.of(end), true);
+    }
+
+    /** The member may have read the new topic already, and will read that topic again. So the transaction's records must not be committed. */
+    private void refuseIfCreatedAgain(Group group, String topic) {
+        if (topics.deleted(group, topic).isPresent() && topics.mark(topic).isPresent()) {
+            throw new RequestException(
+                    ErrorCode.FENCED_MEMBER_EPOCH,
+                    "topic " + topic + " was created again, and is not assigned yet: abort the transaction, and poll");
+        }
     }
 
     /** The number of the transaction that a marker ends. A marker without a number ends the producer's latest transaction. */
@@ -228,6 +238,11 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
      */
     private TopicMark topicOf(Group group, TopicPartition partition) {
         TopicMark known = present(partition);
+        Optional<TopicMark> deleted = topics.deleted(group, partition.topic());
+        if (deleted.isPresent()) {
+            return deleted
+                    .get(); // no member was assigned the new topic yet, so the offset belongs to the deleted topic
+        }
         return Stream.concat(
                         Stream.ofNullable(group.offsets().get(partition)),
                         group.pending().of(partition).stream().map(PendingOffset::offset))

@@ -100,10 +100,12 @@ final class TransactionalCommits {
     CompletableFuture<Void> end(TransactionMarker marker) {
         // First the commits under way, then the state: a commit that is decided meanwhile is in one of the two.
         Set<String> underWay = inFlight.end(marker.producerId(), marker.number());
-        return operations.readUnconfirmed(state -> waitingFor(marker, state)).thenCompose(waiting -> {
-            waiting.addAll(underWay);
-            return end(waiting, marker);
-        });
+        return operations
+                .readUnconfirmed(state -> waitingForCurrent(marker, state))
+                .thenCompose(waiting -> {
+                    waiting.addAll(underWay);
+                    return end(waiting, marker);
+                });
     }
 
     /** Ends the transaction in some groups, and then in all others that the confirmed state has. */
@@ -127,6 +129,19 @@ final class TransactionalCommits {
                 : operations.readConfirmed(state -> waitingFor(marker, state));
     }
 
+    /** A client's marker has no number. If such a marker leaves all offsets of its producer waiting, its epoch is out of date. */
+    private static Set<String> waitingForCurrent(TransactionMarker marker, GroupsState state) {
+        Set<String> waiting = waitingFor(marker, state);
+        if (marker.number() == 0
+                && waiting.isEmpty()
+                && !state.groupsWaitingFor(marker.producerId()).isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.PRODUCER_FENCED,
+                    "producer " + marker.producerId() + " has a higher epoch than " + marker.producerEpoch());
+        }
+        return waiting;
+    }
+
     private static Set<String> waitingFor(TransactionMarker marker, GroupsState state) {
         return state.groupsWaitingFor(marker.producerId()).stream()
                 .filter(name -> OffsetDecisions.end(state.group(name), marker).answer())
@@ -138,7 +153,7 @@ final class TransactionalCommits {
         if (outcome.answer()) {
             LateTransactions.reportDropped(group, marker);
         }
-        return outcome;
+        return RepeatedOffsets.withEnd(group, marker.producerId(), outcome);
     }
 
     /** Leadership came or went. */

@@ -13,7 +13,6 @@ import io.gokafka.broker.feature.group.migration.ConsumerAssignment;
 import io.gokafka.broker.feature.group.migration.ConsumerSubscription;
 import io.gokafka.broker.feature.group.state.ClassicTraits;
 import io.gokafka.broker.feature.group.state.Group;
-import io.gokafka.broker.feature.group.state.GroupHeader;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.Identity;
 import io.gokafka.broker.feature.group.state.Member;
@@ -55,7 +54,7 @@ record Upgrade(Topics topics, GroupSettings settings) {
         Set<TopicPartition> taken = new TreeSet<>();
         generation.members().forEach((id, member) -> members.put(id, convert(group.name(), generation, member, taken)));
         changes.add(new GroupRecord.Header(
-                group.name(), Optional.of(new GroupHeader(generation.number(), 0, topics.partitionCounts(members)))));
+                group.name(), Optional.of(topics.header(group, members, generation.number(), 0))));
         members.forEach((id, member) -> {
             changes.add(new GroupRecord.Membership(group.name(), id, Optional.of(member)));
             changes.add(new GroupRecord.Target(group.name(), id, Optional.of(member.assigned())));

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterBalance;
+import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.AlterLogLevels;
@@ -39,6 +40,7 @@ import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeBroker;
+import io.gokafka.api.request.DescribeBrokerConfig;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeCopies;
 import io.gokafka.api.request.DescribeFounding;
@@ -46,6 +48,7 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeLogs;
+import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeQuotas;
@@ -153,6 +156,9 @@ public final class Changes {
                                 : " before offset " + r.offset()));
             case AlterTopicConfig r -> settings(r.changes(), r.replace(), r.validateOnly());
             case AlterGroupConfig r -> settings(r.changes(), r.replace(), r.validateOnly());
+            case AlterBrokerConfig r ->
+                settings(r.changes(), r.replace(), r.validateOnly())
+                        .map(r.broker().map(id -> "broker " + id + ": ").orElse("all brokers: ")::concat);
             case AlterLogLevels r ->
                 r.levels().entrySet().stream()
                         .map(each -> trial(r.validateOnly()) + setting(each.getKey(), Optional.of(each.getValue())));
@@ -279,6 +285,8 @@ public final class Changes {
                     DescribeLeaders _,
                     DescribeStatus _,
                     DescribeThrottles _,
+                    DescribeBrokerConfig _,
+                    DescribeNewTopicConfig _,
                     DescribeTransaction _,
                     DescribeUsage _,
                     DescribeUsers _,

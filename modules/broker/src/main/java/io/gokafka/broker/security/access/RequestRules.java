@@ -15,6 +15,7 @@ import static io.gokafka.api.security.Right.transaction;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.request.AlterAcls;
+import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterReplicationFactor;
 import io.gokafka.api.request.AlterThrottle;
@@ -28,10 +29,12 @@ import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeBroker;
+import io.gokafka.api.request.DescribeBrokerConfig;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.DescribeLogs;
+import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeReplicas;
@@ -91,7 +94,9 @@ record RequestRules(TopicRules topics, FeatureRules features) {
                     DescribeAcls _,
                     DescribeUsers _,
                     CheckAccess _ -> who.needs(cluster(DESCRIBE)).ask(request);
-            case DescribeQuotas _, DescribeThrottles _ ->
+            case DescribeNewTopicConfig r ->
+                who.needs(topic(DESCRIBE_CONFIGS, r.topic())).ask(request);
+            case DescribeQuotas _, DescribeBrokerConfig _, DescribeThrottles _ ->
                 who.needs(cluster(DESCRIBE_CONFIGS)).ask(request);
             case ElectLeader r -> who.change(cluster(ALTER), r);
             case RecoverPartition r -> who.change(cluster(ALTER), r);
@@ -101,6 +106,7 @@ record RequestRules(TopicRules topics, FeatureRules features) {
             case RaiseFeatureLevel r -> who.change(cluster(ALTER), r);
             case RemoveBroker r -> who.change(cluster(ALTER), r);
             case AlterQuotas r -> who.change(cluster(ALTER_CONFIGS), r);
+            case AlterBrokerConfig r -> who.change(cluster(ALTER_CONFIGS), r);
             case AlterThrottle r -> who.change(cluster(ALTER_CONFIGS), r);
             case AlterAcls r -> alter(r, who);
             case AlterUser r -> who.changeSecurity(r);

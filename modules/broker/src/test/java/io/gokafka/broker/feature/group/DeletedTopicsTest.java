@@ -9,6 +9,8 @@ import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupRecordCodec;
 import io.gokafka.broker.feature.group.state.StoredOffset;
@@ -60,6 +62,31 @@ final class DeletedTopicsTest {
                 Optional.ofNullable(stored.failures().get(ZERO)).orElseThrow().code());
         assertEquals(1, stored.failures().size());
         assertEquals(Map.of(OTHER, 8L), offsets());
+    }
+
+    @Test
+    void aMemberGivesTheDeletedTopicUpBeforeItGetsTheNewOneAndItsLastCommitDoesNotCount() {
+        GroupHeartbeat.Result joined = beat(0, List.of());
+        List<TopicPartition> both = joined.assignment().orElseThrow();
+        world.metadata.delete("t");
+        world.metadata.create("t", 2);
+        world.pass(Duration.ofSeconds(6));
+
+        assertEquals(Optional.of(List.of()), beat(joined.memberEpoch(), both).assignment());
+        result(world.commit(Optional.of(new CommitOffsets.Member("m", joined.memberEpoch())), ZERO, 10));
+        int epoch = beat(joined.memberEpoch(), List.of()).memberEpoch();
+        world.pass(Duration.ofSeconds(1));
+
+        assertEquals(Optional.of(both), beat(epoch, List.of()).assignment());
+        assertEquals(Map.of(), offsets());
+    }
+
+    private GroupHeartbeat.Result beat(int epoch, List<TopicPartition> owned) {
+        return result(world.coordinator()
+                .heartbeat(
+                        new GroupHeartbeat(
+                                GroupWorld.GROUP, "m", epoch, LONG, Optional.of(List.of("t")), Optional.of(owned)),
+                        RequestContext.LOCAL));
     }
 
     @Test

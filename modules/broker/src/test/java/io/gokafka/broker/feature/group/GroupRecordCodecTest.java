@@ -69,6 +69,13 @@ final class GroupRecordCodecTest {
                 new GroupRecord.End("g", 99, Short.MAX_VALUE, 7, true),
                 new GroupRecord.End("g", 99, (short) 0, 0, false),
                 new GroupRecord.Membership("g", "c", Optional.of(member.speakingClassic(traits))),
+                new GroupRecord.Header(
+                        "g",
+                        Optional.of(new GroupHeader(
+                                9,
+                                0,
+                                new TreeMap<>(Map.of("b", 1)),
+                                Map.of("a", new TopicMark(new UUID(1, 2), 3), "b", new TopicMark(new UUID(4, 5), 6))))),
                 new GroupRecord.Header("g", Optional.of(new GroupHeader(9, 5, new TreeMap<>(Map.of("b", 1))))),
                 new GroupRecord.Membership("g", "m", Optional.of(member)),
                 new GroupRecord.Target("g", "m", Optional.of(MANY)),
@@ -145,9 +152,11 @@ final class GroupRecordCodecTest {
     @Test
     void whatTransactionsAddIsWrittenOnceAllBrokersCanReadIt() {
         for (GroupRecord change : changes()) {
+            boolean hasIds = change instanceof GroupRecord.Header(var _, var header)
+                    && header.filter(each -> !each.topics().isEmpty()).isPresent();
             boolean isNew = change instanceof GroupRecord.Pending || change instanceof GroupRecord.End;
             assertEquals(
-                    isNew ? FeatureLevel.TRANSACTIONS : FeatureLevel.BASE,
+                    isNew ? FeatureLevel.TRANSACTIONS : hasIds ? FeatureLevel.BROKER_CONFIGS : FeatureLevel.BASE,
                     GroupRecordCodec.encode(change).needs());
         }
     }
@@ -206,7 +215,7 @@ final class GroupRecordCodecTest {
         byte[] unknownType = new ByteWriter().number(99).text("g").toBytes();
         assertThrows(IllegalArgumentException.class, () -> GroupRecordCodec.decode(unknownType, null));
         byte[] header = GroupRecordCodec.encode(removals().get(1)).key();
-        byte[] unknownVersion = new ByteWriter().number(2).toBytes();
+        byte[] unknownVersion = new ByteWriter().number(3).toBytes();
         assertThrows(IllegalArgumentException.class, () -> GroupRecordCodec.decode(header, unknownVersion));
     }
 }

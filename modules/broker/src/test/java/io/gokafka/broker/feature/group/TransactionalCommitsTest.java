@@ -57,6 +57,20 @@ final class TransactionalCommitsTest {
     }
 
     @Test
+    void offsetsThatAreWrittenAgainForLagMonitorsLeaveAnOpenTransactionAlone() throws InterruptedException {
+        result(world.commit(NOBODY, ZERO, 5));
+        result(world.commit(NOBODY, ONE, 6));
+        result(commit(A, ZERO, 7));
+        int before = world.operations.logSize();
+
+        assertTrue(RepeatedOffsets.writeAll(world.coordinator().writer()));
+
+        assertEquals(before + 1, world.operations.logSize());
+        end(A, 1, true);
+        assertEquals(Map.of(ZERO, 7L, ONE, 6L), offsets());
+    }
+
+    @Test
     void offsetsAreReadOnceTheirTransactionIsCommitted() {
         result(world.commit(NOBODY, ZERO, 5));
         result(commit(A, ZERO, 7));

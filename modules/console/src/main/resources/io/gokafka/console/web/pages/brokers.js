@@ -5,9 +5,11 @@ import { byteRate, bytes, count, sentence, span } from '../format.js';
 import { Change, Check, Field } from '../forms.js';
 import { List, partitionName, Table } from '../table.js';
 import { Badge, Loaded, Section, Title } from '../ui.js';
+import { Settings } from './settings.js';
 
 export const Brokers = () => html`
   <${Title} text="Brokers" />
+  <p><a href="#/settings">Settings of the cluster</a></p>
   <${Loaded} state=${useApi('overview')}>${overview => html`
     <${BrokerTable} brokers=${overview.brokers} />
     <${Moves} ...${overview} />`}
@@ -17,6 +19,7 @@ export function Broker({ name }) {
   const broker = useApi('overview').data?.brokers.find(each => each.info.id === name);
   return html`
     <${Title} text="Broker ${name}" />
+    <p><a href=${path`#/settings/${name}`}>Settings of this broker</a></p>
     ${broker && html`
       <${BrokerTable} brokers=${[broker]} />
       <p class="row quiet">${Object.entries(broker.info.endpoints).sort().map(([kind, address]) => html`<span>${kind} <code>${address}</code></span>`)}</p>`}
@@ -24,6 +27,11 @@ export function Broker({ name }) {
       <${Partitions} from=${path`brokers/${name}/replicas`} search="Find a topic" sorts=${{ name: 'Name', bytes: 'Size' }} />
     <//>`;
 }
+
+export const BrokerSettings = ({ name }) => html`
+  <${Title} text=${name ? `Settings of broker ${name}` : 'Settings of the cluster'} />
+  <p class="quiet">A change takes effect at once, also for existing topics without a value of their own.</p>
+  <${Settings} at=${name ? path`brokers/${name}` : 'cluster'} />`;
 
 /** A broker that has not told its figures has none, rather than zeros. */
 const told = cell => broker => (broker.version ? cell(broker) : '–');

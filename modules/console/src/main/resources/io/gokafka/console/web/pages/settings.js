@@ -1,4 +1,4 @@
-// The settings of a topic, in units that people read.
+// The settings of a topic, a broker or the cluster, in units that people read.
 import { html } from '../lib.js';
 import { call } from '../api.js';
 import { duration, durationInput, size, sizeInput } from '../format.js';
@@ -10,6 +10,8 @@ const UNITS = [
   { suffix: '.ms', show: duration, input: durationInput, hint: 'A time such as 90s, 12h or 7d. A plain number is milliseconds. ' },
   { suffix: '.bytes', show: size, input: sizeInput, hint: 'A size such as 512KiB or 2GiB. A plain number is bytes. ' },
 ];
+
+const SOURCES = { topic: 'this topic', broker_override: 'set for the broker', cluster: 'set for the cluster', broker: 'configuration file', default: 'default' };
 
 /** Only the settings that have an effect take units. */
 const unitOf = ({ name, value, effective }) => (effective && /^-?\d+$/.test(value) ? UNITS.find(unit => name.endsWith(unit.suffix)) : undefined);
@@ -39,5 +41,6 @@ export const Settings = ({ at }) => html`
   <${List} label="Settings" from="${at}/settings" query=${{ sort: 'effect' }} search="Find a setting" columns=${[
     ['Setting', setting => html`${setting.name} ${!setting.effective && html`<${Badge} kind="plain">no effect<//>`}<p><small>${setting.documentation}</small></p>`],
     ['Value', Value, 'right wide'],
+    ['Source', setting => SOURCES[setting.source]],
     ['', setting => html`<div class="row"><${Edit} at=${at} setting=${setting} /></div>`],
   ]} />`;

@@ -1,6 +1,7 @@
 package io.gokafka.transport.grpc.codec;
 
 import io.gokafka.api.request.AlterBalance;
+import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterQuotas;
@@ -56,6 +57,7 @@ import java.util.Set;
 final class CallRules {
     private static final Set<Class<?>> REPEATABLE = Set.of(
             AlterBalance.class,
+            AlterBrokerConfig.class,
             AlterLink.class,
             CheckLink.class,
             CopyOffsets.class,

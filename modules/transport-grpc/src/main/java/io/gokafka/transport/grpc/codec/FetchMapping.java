@@ -12,6 +12,7 @@ import io.gokafka.transport.grpc.proto.LogGrpc;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Reading batches as they are stored, from many partitions. */
 final class FetchMapping implements Mapping<Fetch, Fetch.Result, FetchRequest, FetchResponse> {
@@ -104,6 +105,7 @@ final class FetchMapping implements Mapping<Fetch, Fetch.Result, FetchRequest, F
         if (result.lastStableOffset() != result.highWatermark()) {
             message.setLastStableOffset(result.lastStableOffset());
         }
+        result.topicId().map(UUID::toString).ifPresent(message::setTopicId);
         result.failure().map(Failures::write).ifPresent(message::setError);
         return message.build();
     }
@@ -117,6 +119,7 @@ final class FetchMapping implements Mapping<Fetch, Fetch.Result, FetchRequest, F
                 message.getLogStartOffset(),
                 LogSlice.of(message.getBatches().asReadOnlyByteBuffer()),
                 message.hasLastStableOffset() ? message.getLastStableOffset() : message.getHighWatermark(),
-                message.getAbortedList().stream().map(TransactionValues::read).toList());
+                message.getAbortedList().stream().map(TransactionValues::read).toList(),
+                Values.text(message.hasTopicId(), message.getTopicId()).map(Values::readUuid));
     }
 }

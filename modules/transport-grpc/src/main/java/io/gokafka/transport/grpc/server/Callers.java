@@ -19,6 +19,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class Callers implements ServerInterceptor {
     private static final Context.Key<RequestContext> CALLER =
             Context.keyWithDefault("gokafka-caller", RequestContext.LOCAL);
+
+    private static final Context.Key<String> USER_AGENT = Context.keyWithDefault("gokafka-user-agent", "");
+    private static final Metadata.Key<String> USER_AGENT_HEADER =
+            Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Security security;
 
@@ -36,6 +41,11 @@ final class Callers implements ServerInterceptor {
     /** Who makes the call that is being handled by this thread. */
     static RequestContext current() {
         return CALLER.get();
+    }
+
+    /** The gRPC library of that caller. */
+    static String userAgent() {
+        return USER_AGENT.get();
     }
 
     @Override
@@ -62,7 +72,14 @@ final class Callers implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         CurrentCall.get().begin(call, admission);
-        Context context = AnswerPace.in(Context.current().withValue(CALLER, caller), call.getAttributes());
+        Context context = AnswerPace.in(
+                Context.current()
+                        .withValues(
+                                CALLER,
+                                caller,
+                                USER_AGENT,
+                                Objects.requireNonNullElse(headers.get(USER_AGENT_HEADER), "")),
+                call.getAttributes());
         ServerCall.Listener<Q> listener =
                 CurrentCall.get().releasingAtEnd(Contexts.interceptCall(context, call, headers, next));
         return withoutRights.isPresent() ? new CallsWithoutRights<>(listener, withoutRights.get()) : listener;

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.UUID;
 
 /** How far a consume stream is, and what it says about what was read. For one thread. */
 final class ConsumePosition {
@@ -28,6 +29,7 @@ final class ConsumePosition {
     private static final int USUALLY_UNFOLDED = 4 << 20;
 
     private final ConsumePlan plan;
+    private Optional<UUID> topicId = Optional.empty();
     private long offset;
     private long end;
     private boolean exhausted;
@@ -57,6 +59,13 @@ final class ConsumePosition {
 
     /** Moves behind what was read, message by message, as far as these can be sent; they share its memory. */
     void advance(ConsumeRead read, ConsumeSink sink) throws InterruptedException {
+        if (topicId.isPresent() && !topicId.equals(read.polled().topicId())) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_TOPIC,
+                    "topic '" + read.polled().topic()
+                            + "' was deleted and created again: read the new topic from its beginning");
+        }
+        topicId = read.polled().topicId();
         if (end == UNKNOWN) {
             end = plan.endOf(read.polled());
         }

@@ -70,7 +70,10 @@ public final class GrpcTransport implements Transport {
         Listening listening = new Listening(settings, context.security(), limits, threads, foreign);
         for (Listener listener : settings.listeners()) {
             Requests view = listener.name().isEmpty() ? broker : new ListenerView(broker, listener.endpoint());
-            Services services = new Services(view, limits, drain);
+            Services services = new Services(
+                    context.settings().get(ServerSettings.HIDE_SUBJECT_ACLS) ? new EarlierClients(view) : view,
+                    limits,
+                    drain);
             Server server = listening.start(listener, services);
             servers.add(server);
             bound.add(new Bound(listener, port(server)));

@@ -76,7 +76,8 @@ record ListenerView(Requests broker, String endpoint) implements Requests {
                 p.logStartOffset(),
                 p.records(),
                 p.lastStableOffset(),
-                p.aborted());
+                p.aborted(),
+                p.topicId());
     }
 
     private Failure translate(Failure failure) {

@@ -117,6 +117,7 @@ final class Listening {
 
     private void limit(NettyServerBuilder builder) {
         builder.maxInboundMessageSize(limits.maxRequestBytes())
+                .flowControlWindow(LargeCalls.FIRST_WINDOW)
                 .maxConcurrentCallsPerConnection(settings.maxCallsPerConnection())
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)

@@ -41,7 +41,7 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
 
     private MessageCounter(ChannelHandlerContext context, GuardedConnection connection, ReceiveBudget budget) {
         Http2ConnectionHandler handler = (Http2ConnectionHandler) context.handler();
-        super(handler.decoder().frameListener());
+        super(new LargeCalls(context, budget.messageBytes()));
         grpc = handler;
         this.context = context;
         this.connection = connection;

@@ -73,6 +73,10 @@ final class ReceiveBudget {
         this.nanos = nanos;
     }
 
+    long messageBytes() {
+        return messageBytes;
+    }
+
     Account open(Connection connection) {
         Account account = new Account(connection);
         accounts.add(account);

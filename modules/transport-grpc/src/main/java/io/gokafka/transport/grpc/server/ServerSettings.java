@@ -83,6 +83,11 @@ public record ServerSettings(
             Duration.ofMinutes(1),
             "How long requests in progress may take to end when the broker stops.");
 
+    static final ConfigKey<Boolean> HIDE_SUBJECT_ACLS = ConfigKey.flag(
+            "grpc-hide-subject-acls",
+            false,
+            "Lets gokafka's clients from before the schema registry list ACLs: clients of earlier versions then get the ACLs of subjects only when they ask for that type.");
+
     /** All keys. */
     public static final List<ConfigKey<?>> KEYS = List.of(
             ADDR,
@@ -93,7 +98,8 @@ public record ServerSettings(
             MAX_CALLS,
             MAX_IN_FLIGHT,
             MAX_FETCH,
-            DRAIN_TIMEOUT);
+            DRAIN_TIMEOUT,
+            HIDE_SUBJECT_ACLS);
 
     /** Reads them. */
     public static ServerSettings of(Settings settings) {

@@ -12,8 +12,6 @@ public final class AuthorizedOperations {
     /** Nobody asked. */
     public static final int NOT_ASKED = Integer.MIN_VALUE;
 
-    private static final List<Operation> OF_GROUP = List.of(Operation.READ, Operation.DESCRIBE, Operation.DELETE);
-
     private AuthorizedOperations() {}
 
     /** On the cluster. */
@@ -30,7 +28,9 @@ public final class AuthorizedOperations {
 
     /** On a group. */
     public static int group(boolean asked, String name, Call call) {
-        return asked ? bits(OF_GROUP, operation -> Right.group(operation, name), call) : NOT_ASKED;
+        return asked
+                ? bits(ResourceType.GROUP.operations(), operation -> Right.group(operation, name), call)
+                : NOT_ASKED;
     }
 
     private static int bits(List<Operation> operations, Function<Operation, Right> right, Call call) {

@@ -29,7 +29,7 @@ public final class KafkaBrokers {
     private KafkaBrokers(List<BrokerInfo> brokers, Optional<BrokerId> metadataLeader, String endpoint) {
         this.endpoint = endpoint;
         byId = brokers.stream().collect(Collectors.toMap(BrokerInfo::id, broker -> broker));
-        byNumber = brokers.stream().collect(Collectors.toMap(BrokerInfo::number, BrokerInfo::id));
+        byNumber = brokers.stream().collect(Collectors.toMap(broker -> broker.number(), BrokerInfo::id));
         nodes = brokers.stream()
                 .flatMap(broker -> node(broker, endpoint).stream())
                 .toList();

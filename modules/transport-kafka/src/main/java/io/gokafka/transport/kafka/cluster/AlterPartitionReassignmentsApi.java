@@ -6,6 +6,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
@@ -50,6 +51,9 @@ final class AlterPartitionReassignmentsApi implements Api<AlterPartitionReassign
             AlterPartitionReassignmentsRequestData request, Call call) throws InterruptedException {
         Metadata.Result metadata;
         try {
+            call.check(Operation.ALTER, key()).ifPresent(denied -> {
+                throw denied.toException();
+            });
             metadata = Answers.await(requests.submit(question(request), call.context()));
         } catch (RequestException e) {
             return CompletableFuture.completedFuture(new AlterPartitionReassignmentsResponseData()

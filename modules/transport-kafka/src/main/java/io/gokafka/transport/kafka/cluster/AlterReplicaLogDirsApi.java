@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka.cluster;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
@@ -52,6 +53,9 @@ final class AlterReplicaLogDirsApi implements Api<AlterReplicaLogDirsRequestData
     @Override
     public CompletableFuture<AlterReplicaLogDirsResponseData> answer(
             AlterReplicaLogDirsRequestData request, Call call) {
+        if (call.check(Operation.ALTER, key()).isPresent()) {
+            return CompletableFuture.completedFuture(each(request, _ -> _ -> Errors.CLUSTER_AUTHORIZATION_FAILED));
+        }
         Set<TopicPartition> named = new HashSet<>();
         request.dirs()
                 .forEach(folder -> folder.topics()

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
 
-/** The replication throttles as Kafka's dynamic broker settings. No other setting of a broker can be changed by clients. Pure. */
+/** The replication throttles as Kafka's dynamic broker settings. Pure. */
 final class BrokerThrottles {
     private static final String SEND = "leader.replication.throttled.rate";
     private static final String RECEIVE = "follower.replication.throttled.rate";
@@ -31,25 +31,18 @@ final class BrokerThrottles {
 
     private BrokerThrottles() {}
 
+    static boolean isThrottle(Change change) {
+        return List.of(SEND, RECEIVE, LOG_DIRS).contains(change.name());
+    }
+
     /**
-     * The request for changes of a broker's settings. A deletion of another setting is left out, because no other setting was ever set.
+     * The request for the throttles among the changes of a broker's settings.
      *
      * @param broker empty for the default of the cluster
      * @param replace whether a rate that the changes do not name is removed
      */
     static AlterThrottle change(
             Optional<BrokerId> broker, List<Change> changes, boolean replace, boolean validateOnly) {
-        for (Change change : changes) {
-            if (change.operation() != Operation.DELETE
-                    && !List.of(SEND, RECEIVE, LOG_DIRS).contains(change.name())) {
-                throw new RequestException(
-                        ErrorCode.INVALID_REQUEST,
-                        "'" + change.name()
-                                + "' cannot be changed by clients: settings of brokers stand in the broker's"
-                                + " configuration file, and a restart reads it. Only " + SEND + " and " + RECEIVE
-                                + " can be changed while a broker runs");
-            }
-        }
         return new AlterThrottle(broker, rate(SEND, changes, replace), rate(RECEIVE, changes, replace), validateOnly);
     }
 

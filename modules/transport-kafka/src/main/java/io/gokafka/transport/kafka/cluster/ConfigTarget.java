@@ -53,9 +53,7 @@ record ConfigTarget(byte type, String name) {
             Call call) {
         checkNames(changes);
         if (type == ConfigValues.BROKER) {
-            return requests.submit(
-                            BrokerThrottles.change(broker(brokers), changes, replace, validateOnly), call.context())
-                    .thenRun(() -> {});
+            return new BrokerChanges(broker(brokers), changes, replace).submit(requests, validateOnly, call);
         }
         if (type == ConfigValues.BROKER_LOGGER) {
             return requests.submit(BrokerLoggers.change(changes, validateOnly), call.context())

@@ -27,6 +27,8 @@ final class ConfigValues {
     static byte source(DescribeConfig.Source source) {
         return switch (source) {
             case TOPIC -> 1;
+            case BROKER_OVERRIDE -> 2;
+            case CLUSTER -> 3;
             case BROKER -> 4;
             case DEFAULT -> 5;
             case GROUP -> 8;

@@ -20,6 +20,7 @@ import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartiti
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Gives topics more partitions. */
 final class CreatePartitionsApi implements Api<CreatePartitionsRequestData> {
@@ -66,6 +67,13 @@ final class CreatePartitionsApi implements Api<CreatePartitionsRequestData> {
             Supplier<KafkaBrokers> brokers,
             CreatePartitionsRequestData request,
             Call call) {
+        if (topic.assignments() != null && topic.assignments().isEmpty()) {
+            return CompletableFuture.completedFuture(new CreatePartitionsTopicResult()
+                    .setName(topic.name())
+                    .setErrorCode(Errors.INVALID_REPLICA_ASSIGNMENT.code())
+                    .setErrorMessage(
+                            "the assignment is empty; name the replicas of each new partition, or give no assignment"));
+        }
         CompletableFuture<CreatePartitions.Result> created =
                 Answers.attempt(() -> requests.submit(read(topic, brokers, request.validateOnly()), call.context()));
         return Answers.map(

@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.cluster;
 
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.Uuid;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
@@ -84,21 +85,29 @@ final class CreateTopicsApi implements Api<CreateTopicsRequestData> {
         CompletableFuture<CreateTopic.Result> created = Answers.within(
                 Answers.attempt(() -> TuningSettings.create(requests, newTopics.read(topic, validateOnly), call)),
                 request.timeoutMs());
-        CompletableFuture<CreatableTopicResult> result = Answers.map(
-                created, done -> result(done.topic(), validateOnly), failure -> failed(topic.name(), failure));
-        return call.version() < SETTINGS || validateOnly
+        CompletableFuture<CreatableTopicResult> result =
+                Answers.map(created, done -> result(done.topic()), failure -> failed(topic.name(), failure));
+        return call.version() < SETTINGS
                 ? result
                 // Not on the thread that completes it, since handing over a request may block.
                 : result.thenComposeAsync(
                         done -> done.errorCode() == Errors.NONE.code()
-                                ? withSettings(done, call)
+                                ? withSettings(topic, done, call)
                                 : CompletableFuture.completedFuture(done),
                         Thread::startVirtualThread);
     }
 
-    private CompletableFuture<CreatableTopicResult> withSettings(CreatableTopicResult result, Call call) {
+    private CompletableFuture<CreatableTopicResult> withSettings(
+            CreatableTopic asked, CreatableTopicResult result, Call call) {
         return Answers.map(
-                requests.submit(new DescribeConfig(new DescribeConfig.Resource.Topic(result.name())), call.context()),
+                requests.submit(
+                        new DescribeNewTopicConfig(
+                                result.name(),
+                                result.configs().stream()
+                                        .filter(config -> asked.configs().find(config.name()) != null)
+                                        .collect(Collectors.toMap(
+                                                CreatableTopicConfigs::name, CreatableTopicConfigs::value))),
+                        call.context()),
                 settings -> result.setConfigs(settings.entries().stream()
                         .map(CreateTopicsApi::setting)
                         .toList()),
@@ -107,12 +116,13 @@ final class CreateTopicsApi implements Api<CreateTopicsRequestData> {
                                 KafkaErrors.admin(failure.code()).code()));
     }
 
-    private static CreatableTopicResult result(Metadata.Topic topic, boolean validateOnly) {
+    private static CreatableTopicResult result(Metadata.Topic topic) {
         return new CreatableTopicResult()
                 .setName(topic.name())
-                .setTopicId(validateOnly ? Uuid.ZERO_UUID : Uuids.of(topic.id()))
+                .setTopicId(Uuids.of(topic.id()))
                 .setNumPartitions(topic.partitions().size())
-                .setReplicationFactor((short) topic.replicationFactor())
+                .setReplicationFactor(
+                        (short) topic.partitions().getFirst().replicas().size())
                 .setConfigs(topic.configs().entrySet().stream()
                         .map(CreateTopicsApi::setting)
                         .toList());

@@ -135,7 +135,17 @@ final class DeleteTopicsApi implements Api<DeleteTopicsRequestData> {
         return Answers.map(
                 Answers.within(requests.submit(new DeleteTopic(name, meant(topic)), call.context()), timeoutMillis),
                 _ -> result(topic),
-                failure -> failed(topic, failure));
+                failure -> failed(
+                        topic,
+                        isMissing(name, failure, call)
+                                ? Failure.of(ErrorCode.UNKNOWN_TOPIC, "topic '" + name + "' does not exist")
+                                : failure));
+    }
+
+    /** As from Kafka, a user who may only describe a topic learns that there is nothing to delete. */
+    private boolean isMissing(String name, Failure failure, Call call) {
+        return failure.code() == ErrorCode.TOPIC_DENIED
+                && call.find(topics, name).isEmpty();
     }
 
     /** Who names a topic by its id means no other, whoever has its name by the time that it is deleted (KIP-516). */

@@ -1,8 +1,12 @@
 package io.gokafka.transport.kafka.cluster;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.DescribeBrokerConfig;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeThrottles;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
 import io.gokafka.transport.kafka.api.Answers;
@@ -74,14 +78,7 @@ final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
         }
         CompletableFuture<List<DescribeConfigsResourceResult>> configs = switch (resource.resourceType()) {
             case ConfigValues.BROKER_LOGGER -> BrokerLoggers.describe(requests, call);
-            case ConfigValues.BROKER ->
-                resource.resourceName().isEmpty()
-                        ? throttles(resource, brokers, wanted, call)
-                        : settings(resource, brokers, wanted, call)
-                                .thenCombine(
-                                        throttles(resource, brokers, wanted, call),
-                                        (fixed, dynamic) -> Stream.concat(fixed.stream(), dynamic.stream())
-                                                .toList());
+            case ConfigValues.BROKER -> ofBroker(resource, brokers, wanted, call);
             default -> settings(resource, brokers, wanted, call);
         };
         return Answers.map(
@@ -98,7 +95,28 @@ final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
             DescribeConfigsRequestData wanted,
             Call call) {
         return Answers.attempt(() -> requests.submit(read(resource, brokers), call.context()))
-                .thenApply(settings -> configs(resource, settings.entries(), wanted));
+                .thenApply(settings -> configs(resource, all(resource, settings.entries()), wanted));
+    }
+
+    /** Without a broker's number, only the values that were set for the cluster. */
+    private CompletableFuture<List<DescribeConfigsResourceResult>> ofBroker(
+            DescribeConfigsResource resource,
+            Supplier<KafkaBrokers> brokers,
+            DescribeConfigsRequestData wanted,
+            Call call) {
+        boolean isCluster = resource.resourceName().isEmpty();
+        List<CompletableFuture<List<DescribeConfigsResourceResult>>> parts = List.of(
+                isCluster ? CompletableFuture.completedFuture(List.of()) : settings(resource, brokers, wanted, call),
+                Answers.attempt(() ->
+                                requests.submit(new DescribeBrokerConfig(broker(resource, brokers)), call.context()))
+                        .thenApply(dynamic -> configs(
+                                resource,
+                                dynamic.entries().stream()
+                                        .filter(entry -> !isCluster || entry.source() == DescribeConfig.Source.CLUSTER),
+                                wanted)),
+                throttles(resource, brokers, wanted, call));
+        return Answers.all(parts)
+                .thenApply(all -> all.stream().flatMap(List::stream).toList());
     }
 
     private CompletableFuture<List<DescribeConfigsResourceResult>> throttles(
@@ -117,7 +135,12 @@ final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
     private static DescribeConfig read(DescribeConfigsResource resource, Supplier<KafkaBrokers> brokers) {
         return new DescribeConfig(
                 switch (resource.resourceType()) {
-                    case ConfigValues.TOPIC -> new DescribeConfig.Resource.Topic(resource.resourceName());
+                    case ConfigValues.TOPIC -> {
+                        TopicNames.problem(resource.resourceName()).ifPresent(problem -> {
+                            throw new RequestException(ErrorCode.INVALID_TOPIC, problem);
+                        });
+                        yield new DescribeConfig.Resource.Topic(resource.resourceName());
+                    }
                     case ConfigValues.GROUP ->
                         new DescribeConfig.Resource.Group(ConfigTarget.group(resource.resourceName()));
                     case ConfigValues.BROKER ->
@@ -150,9 +173,8 @@ final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
     }
 
     private static List<DescribeConfigsResourceResult> configs(
-            DescribeConfigsResource resource, List<DescribeConfig.Entry> own, DescribeConfigsRequestData wanted) {
-        return all(resource, own)
-                .filter(entry -> isWanted(resource, entry.name()))
+            DescribeConfigsResource resource, Stream<DescribeConfig.Entry> entries, DescribeConfigsRequestData wanted) {
+        return entries.filter(entry -> isWanted(resource, entry.name()))
                 .map(entry -> new DescribeConfigsResourceResult()
                         .setName(entry.name())
                         .setValue(entry.value().orElse(null))

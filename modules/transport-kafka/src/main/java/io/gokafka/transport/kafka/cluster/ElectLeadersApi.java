@@ -65,10 +65,13 @@ final class ElectLeadersApi implements Api<ElectLeadersRequestData> {
                 .map(partition -> elect(partition, request, call))
                 .toList();
         return Answers.all(elections)
-                .thenApply(outcomes -> response(outcomes.stream()
-                        // Who wants all wants to know what has changed only; so does Kafka.
-                        .filter(outcome -> !all || outcome.result().errorCode() != Errors.ELECTION_NOT_NEEDED.code())
-                        .toList()));
+                .thenApply(outcomes -> response(
+                        call.version(),
+                        outcomes.stream()
+                                // Who wants all wants to know what has changed only; so does Kafka.
+                                .filter(outcome ->
+                                        !all || outcome.result().errorCode() != Errors.ELECTION_NOT_NEEDED.code())
+                                .toList()));
     }
 
     private List<TopicPartition> all(Call call) throws InterruptedException {
@@ -114,13 +117,19 @@ final class ElectLeadersApi implements Api<ElectLeadersRequestData> {
                         .setErrorMessage(message));
     }
 
-    private static ElectLeadersResponseData response(List<Outcome> outcomes) {
+    private static ElectLeadersResponseData response(short version, List<Outcome> outcomes) {
         Map<String, ReplicaElectionResult> topics = new LinkedHashMap<>();
+        boolean isDenied = version > 0
+                && outcomes.stream()
+                        .anyMatch(
+                                outcome -> outcome.result().errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code());
         outcomes.forEach(
                 outcome -> topics.computeIfAbsent(outcome.topic(), name -> new ReplicaElectionResult().setTopic(name))
                         .partitionResult()
                         .add(outcome.result()));
-        return new ElectLeadersResponseData().setReplicaElectionResults(List.copyOf(topics.values()));
+        return new ElectLeadersResponseData()
+                .setErrorCode((isDenied ? Errors.CLUSTER_AUTHORIZATION_FAILED : Errors.NONE).code())
+                .setReplicaElectionResults(List.copyOf(topics.values()));
     }
 
     /** The oldest version has no place for an error of all. */

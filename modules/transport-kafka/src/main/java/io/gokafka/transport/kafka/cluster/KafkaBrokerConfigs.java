@@ -10,26 +10,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A broker's settings by the names and in the units that Kafka has for them. Those that mean nothing here are not there. */
+/** A broker's read-only settings by the names and in the units that Kafka has for them. Those that mean nothing here are not there. */
 final class KafkaBrokerConfigs {
     private static final List<Row> ROWS = List.of(
-            same("message.max.bytes", "max-record-bytes"),
             same("socket.request.max.bytes", "kafka-max-request-bytes"),
             same("fetch.max.bytes", "kafka-max-fetch-bytes"),
             same("max.incremental.fetch.session.cache.slots", "kafka-max-fetch-sessions"),
-            same("max.connections", "kafka-max-connections"),
             millis("connections.max.idle.ms", "kafka-idle-timeout"),
             same("auto.create.topics.enable", "auto-create-topics"),
             same("num.partitions", "default-partitions"),
             same("default.replication.factor", "default-replication-factor"),
-            same("log.segment.bytes", "segment-bytes"),
-            millis("log.roll.ms", "segment-age"),
-            same("log.retention.ms", "retention-time"),
-            same("log.retention.bytes", "retention-bytes"),
             millis("log.retention.check.interval.ms", "retention-check-interval"),
             millis("log.cleaner.backoff.ms", "compaction-check-interval"),
             same("log.cleaner.dedupe.buffer.size", "compaction-memory"),
-            millis("producer.id.expiration.ms", "producer-id-expiration"),
             same("offsets.topic.num.partitions", "offsets-topic-partitions"),
             same("offsets.topic.replication.factor", "default-replication-factor"),
             new Row(
@@ -40,6 +33,12 @@ final class KafkaBrokerConfigs {
             millis("group.initial.rebalance.delay.ms", "group-initial-rebalance-delay"),
             millis("group.min.session.timeout.ms", "group-min-session-timeout"),
             millis("group.max.session.timeout.ms", "group-max-session-timeout"),
+            millis("transaction.max.timeout.ms", "transaction-max-timeout"),
+            millis("transactional.id.expiration.ms", "transactional-id-expiration"),
+            same("transaction.state.log.num.partitions", "transactions-topic-partitions"),
+            same("transaction.state.log.replication.factor", "default-replication-factor"),
+            same("broker.rack", "broker-rack"),
+            same("sasl.enabled.mechanisms", "sasl-mechanisms"),
             same("group.max.size", "group-max-members"),
             same("group.consumer.max.size", "group-max-members"),
             millis("group.consumer.session.timeout.ms", "group-session-timeout"),
@@ -52,28 +51,7 @@ final class KafkaBrokerConfigs {
             same("auto.leader.rebalance.enable", "consensus.jgroups.rebalance-leaders"));
 
     private static final List<DescribeConfig.Entry> FIXED = List.of(
-            fixed(
-                    "compression.type",
-                    DescribeConfig.Type.STRING,
-                    "producer",
-                    "Batches are kept as producers have sent them."),
-            fixed(
-                    "log.cleanup.policy",
-                    DescribeConfig.Type.LIST,
-                    "delete",
-                    "Old records are deleted; a topic may be compacted."),
-            fixed("log.message.timestamp.type", DescribeConfig.Type.STRING, "CreateTime", "A topic may have another."),
-            fixed(
-                    "min.insync.replicas",
-                    DescribeConfig.Type.INT,
-                    "1",
-                    "A majority has a batch in any case; a topic may want more."),
             fixed("delete.topic.enable", DescribeConfig.Type.BOOLEAN, "true", "Topics can be deleted."),
-            fixed(
-                    "unclean.leader.election.enable",
-                    DescribeConfig.Type.BOOLEAN,
-                    "false",
-                    "A leader has all committed records."),
             fixed(
                     "offset.metadata.max.bytes",
                     DescribeConfig.Type.INT,
@@ -116,7 +94,7 @@ final class KafkaBrokerConfigs {
                 settings.stream().collect(Collectors.toMap(DescribeConfig.Entry::name, Function.identity()));
         Stream<DescribeConfig.Entry> ours =
                 ROWS.stream().flatMap(row -> Optional.ofNullable(own.get(row.own())).map(row::of).stream());
-        return Stream.of(ours, FIXED.stream(), numbers(node), folder(own).stream())
+        return Stream.of(ours, FIXED.stream(), numbers(node), folder(own).stream(), new ListenerConfigs(own).entries())
                 .flatMap(Function.identity())
                 .toList();
     }

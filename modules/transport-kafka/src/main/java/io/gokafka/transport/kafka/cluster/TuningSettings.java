@@ -28,9 +28,6 @@ final class TuningSettings {
     private static final Pattern ANY = Pattern.compile(".*");
 
     private static final Map<String, Pattern> VALUES = Map.ofEntries(
-            Map.entry("compression.gzip.level", NUMBER),
-            Map.entry("compression.lz4.level", NUMBER),
-            Map.entry("compression.zstd.level", NUMBER),
             Map.entry("errors.deadletterqueue.group.enable", FLAG),
             Map.entry("file.delete.delay.ms", NUMBER),
             Map.entry("flush.messages", NUMBER),
@@ -40,7 +37,6 @@ final class TuningSettings {
             Map.entry("leader.replication.throttled.replicas", ANY),
             Map.entry("local.retention.bytes", NUMBER),
             Map.entry("local.retention.ms", NUMBER),
-            Map.entry("max.decompressed.message.bytes", NUMBER),
             Map.entry("message.downconversion.enable", FLAG),
             Map.entry("message.format.version", ANY),
             Map.entry("message.timestamp.difference.max.ms", Pattern.compile(Long.toString(Long.MAX_VALUE))),

@@ -75,7 +75,7 @@ final class ConsumerGroupDescribeApi implements Api<ConsumerGroupDescribeRequest
                 .setClientId(member.clientId())
                 .setClientHost(MemberHost.of(member.remote()))
                 .setSubscribedTopicNames(member.topics())
-                .setSubscribedTopicRegex(more.topicPattern().orElse(null))
+                .setSubscribedTopicRegex(more.topicPattern().orElse(""))
                 .setAssignment(assignment(member.assigned()))
                 .setTargetAssignment(assignment(more.target()))
                 .setMemberType(more.classic().isPresent() ? CLASSIC_MEMBER : CONSUMER_MEMBER);

@@ -1,8 +1,11 @@
 package io.gokafka.transport.kafka.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
@@ -53,7 +57,9 @@ final class ConsumerGroupHeartbeatApi implements Api<ConsumerGroupHeartbeatReque
             ConsumerGroupHeartbeatRequestData request, Call call) {
         Optional<String> problem = HeartbeatCheck.problem(request, call.version());
         if (problem.isPresent()) {
-            return CompletableFuture.completedFuture(failed(Errors.INVALID_REQUEST, problem.get()));
+            return CompletableFuture.completedFuture(denial(request, call)
+                    .map(denied -> failed(KafkaErrors.coordinator(denied.code()), denied.message()))
+                    .orElse(failed(Errors.INVALID_REQUEST, problem.get())));
         }
         // Members of the oldest version do not choose their ids themselves.
         String member = request.memberId().isEmpty() ? memberIds.get() : request.memberId();
@@ -63,6 +69,15 @@ final class ConsumerGroupHeartbeatApi implements Api<ConsumerGroupHeartbeatReque
                 failure -> failed(KafkaErrors.coordinator(failure.code()), failure.message()));
     }
 
+    /** Kafka checks the ACLs before it looks at a request's fields. */
+    private Optional<Failure> denial(ConsumerGroupHeartbeatRequestData request, Call call) {
+        return Stream.concat(
+                        Stream.of(Right.group(Operation.READ, request.groupId())),
+                        wanted(request).orElse(List.of()).stream().map(topic -> Right.topic(Operation.DESCRIBE, topic)))
+                .flatMap(right -> call.rights().check(call.context(), right, key().name).stream())
+                .findFirst();
+    }
+
     private GroupHeartbeat read(ConsumerGroupHeartbeatRequestData request, String member) {
         return new GroupHeartbeat(
                 request.groupId(),
@@ -70,7 +85,9 @@ final class ConsumerGroupHeartbeatApi implements Api<ConsumerGroupHeartbeatReque
                 request.memberEpoch(),
                 Duration.ofMillis(Math.max(0, request.rebalanceTimeoutMs())),
                 wanted(request),
-                Optional.ofNullable(request.topicPartitions()).map(this::owned),
+                Optional.ofNullable(request.topicPartitions())
+                        .filter(this::areKnown)
+                        .map(this::owned),
                 new GroupHeartbeat.Extras(
                         Optional.ofNullable(request.instanceId()),
                         Optional.ofNullable(request.rackId()),
@@ -86,7 +103,13 @@ final class ConsumerGroupHeartbeatApi implements Api<ConsumerGroupHeartbeatReque
                 : Optional.ofNullable(names);
     }
 
-    /** A topic that was deleted has no name any more, and nobody else waits for its partitions. */
+    /** A deleted topic has no name. Without that topic, the list would say that the member has given the topic's partitions up. */
+    private boolean areKnown(List<ConsumerGroupHeartbeatRequestData.TopicPartitions> owned) {
+        return owned.stream()
+                .allMatch(topic -> topic.partitions().isEmpty()
+                        || topics.find(Uuids.of(topic.topicId())).isPresent());
+    }
+
     private List<TopicPartition> owned(List<ConsumerGroupHeartbeatRequestData.TopicPartitions> owned) {
         return owned.stream()
                 .flatMap(topic -> topics.find(Uuids.of(topic.topicId())).stream()

@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.group;
 
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.Requests;
 import io.gokafka.transport.kafka.api.Answers;
@@ -72,7 +73,10 @@ final class JoinGroupApi implements Api<JoinGroupRequestData> {
                         failed(required.memberId(), Errors.MEMBER_ID_REQUIRED, call);
                     case JoinGroup.Joined joined -> joined(joined, call);
                 },
-                failure -> failed(request.memberId(), GroupErrors.ofMember(failure.code()), call));
+                failure -> failed(
+                        failure.code() == ErrorCode.INCONSISTENT_GROUP_PROTOCOL ? "" : request.memberId(),
+                        GroupErrors.ofMember(failure.code()),
+                        call));
     }
 
     private static JoinGroup read(JoinGroupRequestData request, Call call) {

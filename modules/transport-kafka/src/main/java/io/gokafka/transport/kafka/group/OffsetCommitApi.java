@@ -1,12 +1,14 @@
 package io.gokafka.transport.kafka.group;
 
 import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
+import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +66,7 @@ final class OffsetCommitApi implements Api<OffsetCommitRequestData> {
         }
         CommitOffsets commit = new CommitOffsets(request.groupId(), member(request), wanted.offsets());
         return Answers.map(
-                requests.submit(commit, call.context()),
+                submit(requests, commit, call),
                 stored -> {
                     wanted.stored(stored.failures());
                     return response;
@@ -75,10 +77,26 @@ final class OffsetCommitApi implements Api<OffsetCommitRequestData> {
                 });
     }
 
+    /** To the coordinator, the member of a missing group is an unknown member, as gokafka's own clients expect. Kafka names the group. */
+    static CompletableFuture<CommitOffsets.Result> submit(Requests requests, CommitOffsets commit, Call call) {
+        return requests.submit(commit, call.context())
+                .exceptionallyComposeAsync(
+                        fault -> KafkaErrors.failure(fault).code() != ErrorCode.UNKNOWN_MEMBER
+                                ? CompletableFuture.failedFuture(fault)
+                                : Answers.map(
+                                                requests.submit(new DescribeGroup(commit.group()), call.context()),
+                                                _ -> fault,
+                                                failure -> failure.code() == ErrorCode.UNKNOWN_GROUP
+                                                        ? failure.toException()
+                                                        : fault)
+                                        .thenCompose(CompletableFuture::failedFuture),
+                        Thread::startVirtualThread);
+    }
+
     /** Clients of earlier versions know no epochs of members: they are told what Kafka tells them. */
     private static Errors error(ErrorCode code, short version) {
         if (code == ErrorCode.UNKNOWN_GROUP && version >= MEMBER_EPOCHS) {
-            return Errors.GROUP_ID_NOT_FOUND; // the name belongs to a share group
+            return Errors.GROUP_ID_NOT_FOUND;
         }
         return code == ErrorCode.STALE_MEMBER_EPOCH && version < MEMBER_EPOCHS
                 ? Errors.UNSUPPORTED_VERSION

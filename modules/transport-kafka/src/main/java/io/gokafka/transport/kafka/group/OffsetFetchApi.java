@@ -10,6 +10,7 @@ import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Uuids;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -101,8 +102,11 @@ final class OffsetFetchApi implements Api<OffsetFetchRequestData> {
                 group.groupId(),
                 member,
                 Optional.ofNullable(group.topics())
-                        .map(all ->
-                                all.stream().map(topic -> topic(topic, call)).toList()));
+                        .map(all -> all.stream()
+                                .map(topic -> topic(topic, call))
+                                .sorted(Comparator.comparing(
+                                        topic -> topic.name().isEmpty())) // unknown ids last, as from Kafka
+                                .toList()));
     }
 
     private OffsetQuestion.Topic topic(OffsetFetchRequestTopics topic, Call call) {

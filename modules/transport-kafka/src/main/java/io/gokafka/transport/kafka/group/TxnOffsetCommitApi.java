@@ -68,7 +68,7 @@ final class TxnOffsetCommitApi implements Api<TxnOffsetCommitRequestData> {
                         new TransactionRef(request.transactionalId(), call.version() >= JOINS),
                         new ProducerIdentity(request.producerId(), request.producerEpoch()))));
         return Answers.map(
-                requests.submit(commit, call.context()),
+                OffsetCommitApi.submit(requests, commit, call),
                 stored -> {
                     wanted.stored(stored.failures());
                     return response;

@@ -39,6 +39,7 @@ record QuotaApis(Requests requests) {
     DescribeClientQuotasResponseData describe(DescribeClientQuotasRequestData request, Call call)
             throws InterruptedException {
         try {
+            checkFilter(request);
             return new DescribeClientQuotasResponseData()
                     .setEntries(
                             Answers.await(requests.submit(new DescribeQuotas(), call.context()))
@@ -52,6 +53,17 @@ record QuotaApis(Requests requests) {
             return new DescribeClientQuotasResponseData()
                     .setErrorCode(KafkaErrors.admin(e.code()).code())
                     .setErrorMessage(e.getMessage());
+        }
+    }
+
+    private static void checkFilter(DescribeClientQuotasRequestData filter) {
+        List<String> types =
+                filter.components().stream().map(ComponentData::entityType).toList();
+        if (!List.of(USER, CLIENT_ID, IP).containsAll(types)) {
+            throw new RequestException(ErrorCode.UNSUPPORTED, "the types of entities are user, client-id and ip");
+        }
+        if (types.contains(IP) && types.size() > 1) {
+            throw invalid("a filter for an ip cannot name another entity");
         }
     }
 

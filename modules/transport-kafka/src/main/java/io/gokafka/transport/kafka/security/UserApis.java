@@ -87,6 +87,9 @@ record UserApis(Requests requests) {
     private AlterUserScramCredentialsResult change(
             String name, List<ScramCredentialUpsertion> set, List<ScramCredentialDeletion> removed, Call call)
             throws InterruptedException {
+        if (name.isEmpty()) {
+            return failed(Errors.UNACCEPTABLE_CREDENTIAL, "a user needs a name");
+        }
         List<Byte> numbers = Stream.concat(
                         set.stream().map(ScramCredentialUpsertion::mechanism),
                         removed.stream().map(ScramCredentialDeletion::mechanism))

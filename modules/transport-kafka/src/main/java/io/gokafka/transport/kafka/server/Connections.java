@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.PortGuard;
 import io.gokafka.api.security.PortLimits;
@@ -29,7 +30,9 @@ final class Connections {
     /** Handshakes and logins at a time. Each takes up to 100 KiB. */
     private static final int MOST_STRANGERS = 1024;
 
-    private final int most;
+    private final int configured;
+    private final AddressLimit running;
+    private int most;
     private final ConnectionLimits limits;
     private final PortGuard guard;
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
@@ -38,6 +41,8 @@ final class Connections {
 
     Connections(int most, ConnectionLimits limits, Security security) {
         this.most = most;
+        this.configured = most;
+        this.running = security.connections();
         this.limits = limits;
         PortLimits port = new PortLimits(
                 "kafka-addr",
@@ -45,7 +50,7 @@ final class Connections {
                 FileDescriptors.share(MOST_STRANGERS, 16, 8),
                 PortLimits.LOGIN_TIME,
                 CryptoThreads.CLIENT_HANDSHAKES);
-        guard = new PortGuard(port, security, security.connections(), limits.nanos());
+        guard = new PortGuard(port, security, address -> running.admitKafkaClient(address), limits.nanos());
     }
 
     /**
@@ -73,6 +78,11 @@ final class Connections {
     }
 
     private Optional<Admission> admit(SocketChannel channel, Entrance entrance, Runnable cutOff) throws IOException {
+        int wanted = running.maxKafkaConnections().orElse(configured);
+        if (wanted != most) {
+            most = wanted;
+            guard.limitConnections(FileDescriptors.connections("max.connections", wanted, 3));
+        }
         InetSocketAddress remote = (InetSocketAddress) channel.getRemoteAddress();
         Optional<Admission> admission = entrance.protocol() == Protocol.PLAINTEXT
                 ? guard.admitAnonymous(remote, cutOff)
@@ -80,7 +90,10 @@ final class Connections {
         boolean wasFull = full;
         full = admission.isEmpty() && guard.isFull();
         if (full && !wasFull) {
-            LOG.log(Level.WARNING, "connections are refused: there are {0}, see kafka-max-connections", most);
+            LOG.log(
+                    Level.WARNING,
+                    "connections are refused: there are {0}, see kafka-max-connections and max.connections",
+                    most);
         }
         return admission;
     }

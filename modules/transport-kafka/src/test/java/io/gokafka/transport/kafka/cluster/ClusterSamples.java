@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.cluster;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
@@ -8,8 +9,10 @@ import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeBrokerConfig;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeLogs;
+import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.ElectLeader;
@@ -120,6 +123,9 @@ final class ClusterSamples {
                 .with(CreatePartitions.class, _ -> new CreatePartitions.Result())
                 .with(DeleteRecords.class, _ -> new DeleteRecords.Result(17))
                 .with(DescribeConfig.class, _ -> new DescribeConfig.Result(List.of(entry)))
+                .with(DescribeNewTopicConfig.class, _ -> new DescribeNewTopicConfig.Result(List.of(entry)))
+                .with(DescribeBrokerConfig.class, _ -> new DescribeBrokerConfig.Result(List.of()))
+                .with(AlterBrokerConfig.class, _ -> new AlterBrokerConfig.Result())
                 .with(AlterTopicConfig.class, _ -> new AlterTopicConfig.Result())
                 .with(AlterGroupConfig.class, _ -> new AlterGroupConfig.Result())
                 .with(AlterThrottle.class, _ -> new AlterThrottle.Result())

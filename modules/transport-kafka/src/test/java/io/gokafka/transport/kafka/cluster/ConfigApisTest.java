@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
@@ -103,7 +104,7 @@ class ConfigApisTest {
 
         List<String> names =
                 all.configs().stream().map(DescribeConfigsResourceResult::name).toList();
-        assertTrue(names.containsAll(List.of("unset", "log.cleanup.policy", "node.id")), names::toString);
+        assertTrue(names.containsAll(List.of("unset", "delete.topic.enable", "node.id")), names::toString);
         assertEquals("2", one.configs().getFirst().value());
         assertTrue(one.configs().getFirst().readOnly());
     }
@@ -191,6 +192,7 @@ class ConfigApisTest {
         IncrementalAlterConfigsRequestData.AlterConfigsResource broker2 = incremental(BROKER, "2");
         broker2.configs().add(change("leader.replication.throttled.rate", 1, null));
         broker2.configs().add(change("log.retention.ms", 0, "1000"));
+        broker.failing(AlterBrokerConfig.class, ErrorCode.INVALID_REQUEST);
         assertEquals(List.of(Errors.NONE, Errors.INVALID_REQUEST), alter(broker1, broker2));
         assertEquals(
                 new AlterThrottle(
@@ -198,7 +200,10 @@ class ConfigApisTest {
                         OptionalLong.of(AlterThrottle.REMOVE),
                         OptionalLong.empty(),
                         false),
-                broker.only(AlterThrottle.class));
+                broker.all(AlterThrottle.class).getFirst());
+        assertTrue(
+                broker.all(AlterThrottle.class).getLast().validateOnly(),
+                "a refused setting leaves the throttle as it is");
         assertEquals(List.of(), broker.all(AlterTopicConfig.class));
     }
 

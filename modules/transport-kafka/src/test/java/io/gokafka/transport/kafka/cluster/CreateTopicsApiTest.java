@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.CreateTopic;
-import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.transport.kafka.api.Asked;
@@ -16,7 +16,6 @@ import io.gokafka.transport.kafka.api.World;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -55,7 +54,7 @@ class CreateTopicsApiTest {
 
     @Test
     void settingsThatCannotBeToldDoNotMakeACreatedTopicAFailure() {
-        broker.failing(DescribeConfig.class, ErrorCode.UNAVAILABLE);
+        broker.failing(DescribeNewTopicConfig.class, ErrorCode.UNAVAILABLE);
         CreatableTopicResult result = ask(request(topic("orders", 2, 3)), 7).find("orders");
 
         assertEquals(Errors.NONE.code(), result.errorCode());
@@ -64,14 +63,12 @@ class CreateTopicsApiTest {
     }
 
     @Test
-    void validationOnlyHasNoId() {
+    void aDryRunAnswersAsARealRun() {
         CreatableTopicResult result =
                 ask(request(topic("orders", 2, 3)).setValidateOnly(true), 7).find("orders");
 
         assertTrue(broker.only(CreateTopic.class).validateOnly());
-        assertEquals(Uuid.ZERO_UUID, result.topicId());
-        assertEquals(2, result.numPartitions());
-        assertEquals(List.of(), broker.all(DescribeConfig.class));
+        assertEquals(ask(request(topic("orders", 2, 3)), 7).find("orders"), result);
     }
 
     @Test

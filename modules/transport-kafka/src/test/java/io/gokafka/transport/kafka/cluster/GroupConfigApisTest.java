@@ -47,7 +47,7 @@ class GroupConfigApisTest {
                                             new Fallback("45000", Source.DEFAULT)));
                                 case DescribeConfig.Resource.Broker _ ->
                                     List.of(entry(
-                                            "max-record-bytes",
+                                            "kafka-max-fetch-bytes",
                                             new Fallback("2000000", Source.BROKER),
                                             new Fallback("1048588", Source.DEFAULT)));
                             }));
@@ -87,8 +87,8 @@ class GroupConfigApisTest {
                 List.of(SESSION + "=60000 8", "group.consumer.session.timeout.ms=45000 5"),
                 synonyms(ConfigValues.GROUP, "readers", SESSION));
         assertEquals(
-                List.of("message.max.bytes=2000000 4", "message.max.bytes=1048588 5"),
-                synonyms(ConfigValues.BROKER, "2", "message.max.bytes"));
+                List.of("fetch.max.bytes=2000000 4", "fetch.max.bytes=1048588 5"),
+                synonyms(ConfigValues.BROKER, "2", "fetch.max.bytes"));
     }
 
     @Test

@@ -12,30 +12,39 @@ class KafkaBrokerConfigsTest {
     private static final List<DescribeConfig.Entry> OWN = List.of(
             own("id", "node3", DescribeConfig.Type.STRING),
             own("data-dir", "./data/${id}", DescribeConfig.Type.STRING),
-            own("max-record-bytes", "1048588", DescribeConfig.Type.INT),
-            own("segment-age", "7d", DescribeConfig.Type.STRING),
+            own("kafka-max-fetch-bytes", "1048588", DescribeConfig.Type.INT),
+            own("transaction-max-timeout", "7d", DescribeConfig.Type.STRING),
             own("offsets-retention", "2h", DescribeConfig.Type.STRING),
-            own("retention-time", "-1", DescribeConfig.Type.LONG));
+            own("kafka-addr", "0.0.0.0:1", DescribeConfig.Type.STRING),
+            own("kafka-advertised-addr", "a:1", DescribeConfig.Type.STRING),
+            own("kafka-listeners", "ssl://b:2", DescribeConfig.Type.STRING));
 
     @Test
     void settingsHaveKafkasNamesAndKeepTheirSource() {
         assertEquals(
                 Optional.of(new DescribeConfig.Entry(
-                        "message.max.bytes",
+                        "fetch.max.bytes",
                         Optional.of("1048588"),
                         DescribeConfig.Source.BROKER,
                         DescribeConfig.Type.INT,
                         true,
-                        "max-record-bytes: What it is.")),
-                find("message.max.bytes"));
+                        "kafka-max-fetch-bytes: What it is.")),
+                find("fetch.max.bytes"));
     }
 
     @Test
     void timesAreInKafkasUnits() {
-        assertEquals("604800000", value("log.roll.ms"));
-        assertEquals(DescribeConfig.Type.LONG, find("log.roll.ms").orElseThrow().type());
+        assertEquals("604800000", value("transaction.max.timeout.ms"));
+        assertEquals(
+                DescribeConfig.Type.LONG,
+                find("transaction.max.timeout.ms").orElseThrow().type());
         assertEquals("120", value("offsets.retention.minutes"));
-        assertEquals("-1", value("log.retention.ms"));
+    }
+
+    @Test
+    void listenersAreInKafkasForm() {
+        assertEquals("PLAINTEXT://a:1,SSL://b:2", value("advertised.listeners"));
+        assertEquals("PLAINTEXT:PLAINTEXT,SSL:SSL", value("listener.security.protocol.map"));
     }
 
     @Test
@@ -47,8 +56,8 @@ class KafkaBrokerConfigsTest {
 
     @Test
     void whatIsAlwaysSoIsToldAndWhatIsNotThereIsLeftOut() {
-        assertEquals("delete", value("log.cleanup.policy"));
-        assertEquals(Optional.empty(), find("max.connections"));
+        assertEquals("true", value("delete.topic.enable"));
+        assertEquals(Optional.empty(), find("num.partitions"));
         assertTrue(KafkaBrokerConfigs.of(3, OWN).stream().allMatch(DescribeConfig.Entry::readOnly));
     }
 

@@ -103,12 +103,12 @@ class ClassicGroupApisTest {
 
     @Test
     void failedJoinKeepsTheMembersIdAndHasAnEmptyProtocolInOldVersions() {
-        broker.failing(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+        broker.failing(ErrorCode.REBALANCE_IN_PROGRESS);
 
         assertEquals("m", join(0).memberId());
         assertEquals("", join(6).protocolName());
         assertNull(join(7).protocolName());
-        assertEquals(Errors.INCONSISTENT_GROUP_PROTOCOL.code(), join(7).errorCode());
+        assertEquals(Errors.REBALANCE_IN_PROGRESS.code(), join(7).errorCode());
     }
 
     @Test

@@ -53,12 +53,15 @@ class ConsumerGroupApisTest {
     }
 
     @Test
-    void partitionsThatAMemberHasAreNamedByTheirTopicsAndThoseOfDeletedTopicsAreNotWaitedFor() {
+    void partitionsThatAMemberHasAreNamedByTheirTopicsAndAListWithADeletedTopicConfirmsNothing() {
+        beat(staying().setTopicPartitions(List.of(owned(Uuids.of(World.ORDERS_ID)))), 1);
         beat(staying().setTopicPartitions(List.of(owned(Uuids.of(World.ORDERS_ID)), owned(new Uuid(9, 9)))), 1);
 
         assertEquals(
-                Optional.of(List.of(GroupSamples.FIRST)),
-                broker.only(GroupHeartbeat.class).owned());
+                List.of(Optional.of(List.of(GroupSamples.FIRST)), Optional.empty()),
+                broker.all(GroupHeartbeat.class).stream()
+                        .map(GroupHeartbeat::owned)
+                        .toList());
     }
 
     @Test

@@ -90,6 +90,11 @@ public final class LiveGroups {
         marked.put(name, true);
     }
 
+    /** Whether the members will join again at the next decision on the group. */
+    public boolean rebalancesSoon(String name) {
+        return marked.getOrDefault(name, false);
+    }
+
     /** Groups to decide about now. */
     public List<String> due() {
         Stream<String> due = groups.values().stream()
@@ -97,6 +102,11 @@ public final class LiveGroups {
                         || (e.wakeAt.isPresent() && rules.times().isPast(e.wakeAt.getAsLong())))
                 .map(e -> e.group.name());
         return Stream.concat(due, marked.keySet().stream()).distinct().toList();
+    }
+
+    /** The names of the groups that are known. */
+    public List<String> names() {
+        return List.copyOf(groups.keySet());
     }
 
     /** How many are known. */

@@ -6,6 +6,7 @@ import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupHeader;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.Identity;
 import io.gokafka.broker.feature.group.state.Member;
@@ -65,8 +66,12 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         if (!overdue.isEmpty()) {
             changes = without(group, overdue, now);
         } else if (isOutdated(group)) {
-            changes = PartialRebalance.of(
-                    group, Rebalance.of(group, group.members(), topics, now).changes());
+            GroupHeader header = presentHeader(group);
+            changes = header.partitionCounts().equals(group.header().partitionCounts())
+                    ? List.of(new GroupRecord.Header(group.name(), Optional.of(header)))
+                    : PartialRebalance.of(
+                            group,
+                            Rebalance.of(group, group.members(), topics, now).changes());
         }
         return new Outcome<>(changes, !changes.isEmpty());
     }
@@ -74,9 +79,12 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
     /** Whether the topics have changed since the group's target was made, or a part of it is missing. */
     public boolean isOutdated(Group group) {
         return group.header().isUnfinished()
-                || (!group.members().isEmpty()
-                        && !topics.partitionCounts(group.members())
-                                .equals(group.header().partitionCounts()));
+                || (!group.members().isEmpty() && !presentHeader(group).equals(group.header()));
+    }
+
+    private GroupHeader presentHeader(Group group) {
+        return topics.header(
+                group, group.members(), group.header().epoch(), group.header().emptySince());
     }
 
     /** What is left of a group when members have gone; of a very large one some may go later. */
@@ -181,7 +189,9 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
                 && owned.get().equals(next.assigned());
         return new GroupHeartbeat.Result(
                 next.epoch(),
-                stable ? heartbeats.heartbeatInterval(group.name()) : heartbeats.rebalanceInterval(group),
+                stable && !group.header().awaitsRevocation()
+                        ? heartbeats.heartbeatInterval(group.name())
+                        : heartbeats.rebalanceInterval(group),
                 told ? Optional.empty() : Optional.of(List.copyOf(next.assigned())));
     }
 

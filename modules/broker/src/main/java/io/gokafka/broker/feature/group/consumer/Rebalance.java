@@ -57,13 +57,13 @@ public record Rebalance(int epoch, Map<String, SortedSet<TopicPartition>> target
             Topics topics,
             long now) {
         int epoch = group.header().epoch() + 1;
-        SortedMap<String, Integer> counts = topics.partitionCounts(members);
+        GroupHeader header = topics.header(group, members, epoch, members.isEmpty() ? now : 0);
         SortedMap<String, SortedSet<String>> wanted = new TreeMap<>();
         members.forEach((id, member) -> wanted.put(id, topics.wanted(member.wants())));
-        var targets = Assignors.assign(members, wanted, counts, previous);
+        var targets = Assignors.assign(members, wanted, header.partitionCounts(), previous);
 
         List<GroupRecord> changes = new ArrayList<>();
-        GroupHeader header = new GroupHeader(epoch, members.isEmpty() ? now : 0, counts);
+
         changes.add(new GroupRecord.Header(group.name(), Optional.of(header)));
         changes.addAll(targetChanges(group, targets));
         return new Rebalance(epoch, targets, changes);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   9     sharer   member id
  * value   version (1 unless said), then by type; null removes what the key names
  *   1     offset   see {@link OffsetCodec}
- *   2     header   epoch, empty since, [topic, partition count]
+ *   2     header   see {@link HeaderCodec}
  *   3     member   see {@link MemberCodec}
  *   4     target   partitions
  *   5     classic  see {@link ClassicCodec}
@@ -62,7 +62,10 @@ public final class GroupRecordCodec {
                         key(OFFSET, group).text(p.topic()).number(p.partition()).toBytes(),
                         value(offset.map(OffsetCodec::write)));
             case GroupRecord.Header(String group, var header) ->
-                new StateRecord(key(HEADER, group).toBytes(), value(header.map(GroupRecordCodec::header)));
+                new StateRecord(
+                        key(HEADER, group).toBytes(),
+                        value(header.map(HeaderCodec::write)),
+                        header.map(HeaderCodec::needs).orElse(FeatureLevel.BASE));
             case GroupRecord.Membership(String group, String id, var member) ->
                 new StateRecord(
                         key(MEMBER, group).text(id).toBytes(),
@@ -112,7 +115,7 @@ public final class GroupRecordCodec {
                         group,
                         new TopicPartition(key.text(), key.integer()),
                         read(value, OffsetCodec.VERSION, OffsetCodec::read));
-            case HEADER -> new GroupRecord.Header(group, read(value, 1, (from, version) -> header(from)));
+            case HEADER -> new GroupRecord.Header(group, read(value, HeaderCodec.VERSION, HeaderCodec::read));
             case MEMBER ->
                 new GroupRecord.Membership(group, key.text(), read(value, MemberCodec.VERSION, MemberCodec::read));
             case TARGET ->
@@ -190,13 +193,5 @@ public final class GroupRecordCodec {
                         (from, version) -> new GroupRecord.End(
                                 group, producerId, from.small(), from.number(), from.integer() == 1))
                 .orElseThrow();
-    }
-
-    private static ByteWriter header(GroupHeader header) {
-        return version(1).number(header.epoch()).number(header.emptySince()).counts(header.partitionCounts());
-    }
-
-    private static GroupHeader header(ByteReader from) {
-        return new GroupHeader(from.integer(), from.number(), from.counts());
     }
 }

@@ -35,7 +35,7 @@ public final class OffsetCodec {
         if (version > 1) {
             to.number(offset.term());
         }
-        stored.topic().ifPresent(topic -> to.bytes(bytes(topic.id())).number(topic.index()));
+        stored.topic().ifPresent(topic -> write(to, topic));
         return to;
     }
 
@@ -46,7 +46,15 @@ public final class OffsetCodec {
         long term = version == 1 ? -1 : from.number();
         return new StoredOffset(
                 new CommittedOffset(offset, metadata, commitTime, term),
-                version < VERSION ? Optional.empty() : Optional.of(new TopicMark(uuid(from.bytes()), from.number())));
+                version < VERSION ? Optional.empty() : Optional.of(readMark(from)));
+    }
+
+    static void write(ByteWriter to, TopicMark topic) {
+        to.bytes(bytes(topic.id())).number(topic.index());
+    }
+
+    static TopicMark readMark(ByteReader from) {
+        return new TopicMark(uuid(from.bytes()), from.number());
     }
 
     private static byte[] bytes(UUID id) {

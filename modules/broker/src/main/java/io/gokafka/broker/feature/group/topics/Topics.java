@@ -1,13 +1,17 @@
 package io.gokafka.broker.feature.group.topics;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.CpuThreads;
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupHeader;
 import io.gokafka.broker.feature.group.state.Member;
 import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.feature.group.state.Subscription;
+import io.gokafka.broker.state.FeatureLevel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +22,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The topics that subscriptions come to. Remembers what patterns match, for as long as the topics stay the same.
@@ -34,10 +41,12 @@ public final class Topics {
     private static final CpuThreads PATTERNS = new CpuThreads("patterns of topics");
 
     private final TopicView view;
+    private final Supplier<FeatureLevel> level;
     private final Map<String, SortedSet<String>> matches = new HashMap<>();
     private Set<String> matchedNames = Set.of();
 
-    public Topics(TopicView view) {
+    public Topics(TopicView view, Supplier<FeatureLevel> level) {
+        this.level = level;
         this.view = view;
     }
 
@@ -53,6 +62,43 @@ public final class Topics {
     /** Whether what is stored is of a topic that is known to be deleted. */
     public boolean isGone(StoredOffset stored) {
         return stored.topic().filter(view::isGone).isPresent();
+    }
+
+    /** The deleted topic that a name still stands for in a group's assignments. */
+    public Optional<TopicMark> deleted(Group group, String name) {
+        return Optional.ofNullable(group.header().topics().get(name)).filter(view::isGone);
+    }
+
+    /**
+     * The header of a group with these members. A topic that was created again is left out until no member holds a partition of the deleted
+     * topic: clients keep their position in a partition that is not revoked, and would skip the new topic's first records.
+     */
+    public GroupHeader header(Group group, Map<String, Member> members, int epoch, long emptySince) {
+        SortedMap<String, Integer> counts = partitionCounts(members);
+        if (!level.get().includes(FeatureLevel.BROKER_CONFIGS)
+                && group.header().topics().isEmpty()) {
+            return new GroupHeader(epoch, emptySince, counts);
+        }
+        Map<String, TopicMark> marks = new HashMap<>();
+        counts.keySet().forEach(name -> mark(name).ifPresent(mark -> marks.put(name, mark)));
+        Set<String> held = heldBy(members);
+        group.header().topics().forEach((name, mark) -> {
+            boolean isGone = view.isGone(mark);
+            if (held.contains(name) || (!isGone && counts.containsKey(name))) {
+                marks.put(name, mark);
+                if (isGone) {
+                    counts.remove(name);
+                }
+            }
+        });
+        return new GroupHeader(epoch, emptySince, counts, marks);
+    }
+
+    private static Set<String> heldBy(Map<String, Member> members) {
+        return members.values().stream()
+                .flatMap(member -> Stream.concat(member.assigned().stream(), member.revoking().stream()))
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
     }
 
     /** The topics that exist; the same object as long as nothing has changed. */
@@ -76,7 +122,7 @@ public final class Topics {
     }
 
     /** The topics that members want and that exist, with their partition counts. */
-    public SortedMap<String, Integer> partitionCounts(Map<String, Member> members) {
+    private SortedMap<String, Integer> partitionCounts(Map<String, Member> members) {
         SortedSet<String> wanted = new TreeSet<>();
         members.values().forEach(member -> wanted.addAll(wanted(member.wants())));
         SortedMap<String, Integer> counts = new TreeMap<>();

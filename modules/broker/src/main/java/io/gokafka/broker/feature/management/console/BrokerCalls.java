@@ -116,7 +116,7 @@ final class BrokerCalls {
         return Call.DONE;
     }
 
-    private static BrokerId broker(Call call, String name) {
+    static BrokerId broker(Call call, String name) {
         List<BrokerId> all =
                 call.backend().cluster().brokers().stream().map(BrokerInfo::id).toList();
         return all.stream()

@@ -11,13 +11,13 @@ import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.management.console.SettingCalls.Setting;
 import io.gokafka.broker.feature.management.survey.GroupLag;
 import io.gokafka.broker.feature.management.survey.PartitionFigures;
 import io.gokafka.broker.feature.management.survey.Survey;
 import io.gokafka.broker.feature.management.survey.TopicFigures;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.topic.TopicSetting;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -45,9 +45,6 @@ final class TopicCalls {
             DescribeUsage.Traffic rates,
             long groups,
             long lag) {}
-
-    private record Setting(
-            String name, Optional<String> value, boolean changed, String documentation, boolean effective) {}
 
     private TopicCalls() {}
 
@@ -136,12 +133,8 @@ final class TopicCalls {
         boolean byEffect = call.fields().text("sort").equals(Optional.of("effect"));
         return call.page(
                 call.ask(new DescribeConfig(new DescribeConfig.Resource.Topic(call.name()))).entries().stream()
-                        .map(entry -> new Setting(
-                                entry.name(),
-                                entry.value(),
-                                entry.source() == DescribeConfig.Source.TOPIC,
-                                entry.documentation(),
-                                TopicSetting.hasEffect(entry.name())))
+                        .map(entry ->
+                                Setting.of(entry, DescribeConfig.Source.TOPIC, TopicSetting.hasEffect(entry.name())))
                         .sorted(Comparator.comparing((Setting setting) -> byEffect && !setting.effective())
                                 .thenComparing(setting -> !setting.changed())
                                 .thenComparing(setting -> byEffect && !COMMON_SETTINGS.contains(setting.name()))),
@@ -165,12 +158,7 @@ final class TopicCalls {
     static Object alter(Call call) {
         Fields fields = call.fields().only("partitions", "settings");
         Optional<Integer> total = fields.integer("partitions", 1, Integer.MAX_VALUE);
-        List<AlterTopicConfig.Change> changes = new ArrayList<>();
-        fields.texts("settings")
-                .forEach((name, value) -> changes.add(new AlterTopicConfig.Change(
-                        name,
-                        value.isPresent() ? AlterTopicConfig.Operation.SET : AlterTopicConfig.Operation.DELETE,
-                        value)));
+        List<AlterTopicConfig.Change> changes = SettingCalls.changes(fields);
         if (!changes.isEmpty()) {
             total.ifPresent(count -> call.ask(new CreatePartitions(call.name(), count, List.of(), true)));
             call.ask(new AlterTopicConfig(call.name(), changes, false, false));

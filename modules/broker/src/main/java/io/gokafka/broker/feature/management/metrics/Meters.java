@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class Meters {
     private record OfRequests(Histogram durations, Map<ErrorCode, LongAdder> errors) {}
 
-    private record OfTopic(LongAdder recordsIn, LongAdder bytesIn, LongAdder bytesOut) {}
+    private record OfTopic(Optional<UUID> id, LongAdder recordsIn, LongAdder bytesIn, LongAdder bytesOut) {}
 
     private final boolean isOn;
     private final TopicDirectory known;
@@ -71,13 +72,7 @@ public final class Meters {
     /** Counts the connections that a transport admits. */
     public Security watch(String transport, Security security) {
         LongAdder open = connections.computeIfAbsent(transport, _ -> new LongAdder());
-        AddressLimit counting = address -> security.connections().admit(address).map(end -> {
-            open.increment();
-            return () -> {
-                open.decrement();
-                end.run();
-            };
-        });
+        AddressLimit counting = new CountedConnections(security.connections(), open);
         return new Security(
                 security.mode(), security.tls(), security.logins(), security.rights(), security.quotas(), counting);
     }
@@ -116,16 +111,23 @@ public final class Meters {
         }
     }
 
+    private Optional<UUID> idOf(String name) {
+        return known.find(name).map(TopicDirectory.Topic::id);
+    }
+
     private OfTopic topic(String name) {
         OfTopic counted = topics.get(name);
         return counted != null
                 ? counted
-                : topics.computeIfAbsent(name, _ -> new OfTopic(new LongAdder(), new LongAdder(), new LongAdder()));
+                : topics.computeIfAbsent(
+                        name, _ -> new OfTopic(idOf(name), new LongAdder(), new LongAdder(), new LongAdder()));
     }
 
     /** The traffic since the start, by topic. Forgets topics that were deleted. */
     public Map<String, DescribeUsage.Traffic> traffic() {
-        topics.keySet().removeIf(name -> known.find(name).isEmpty());
+        topics.entrySet()
+                .removeIf(each ->
+                        each.getValue().id().isEmpty() || !each.getValue().id().equals(idOf(each.getKey())));
         Map<String, DescribeUsage.Traffic> all = new HashMap<>();
         topics.forEach((name, topic) -> all.put(
                 name,

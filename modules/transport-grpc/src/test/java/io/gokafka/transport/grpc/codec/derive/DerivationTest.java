@@ -27,7 +27,7 @@ public final class DerivationTest {
 
     public enum Wider {
         TOPIC,
-        CLUSTER
+        PLANET
     }
 
     public record WiderEnum(String value, Wider source) {}
@@ -57,7 +57,7 @@ public final class DerivationTest {
         assertDefect(
                 WiderEnum.class,
                 ConfigFallback.getDefaultInstance(),
-                "add CONFIG_SOURCE_CLUSTER to gokafka.v1.ConfigSource");
+                "add CONFIG_SOURCE_PLANET to gokafka.v1.ConfigSource");
     }
 
     @Test

@@ -1,0 +1,118 @@
+package io.gokafka.api.record;
+
+import java.nio.ByteBuffer;
+
+/**
+ * Walks over the records of a produced batch, and checks every field that a consumer will read. Takes no memory for a record. For one
+ * thread.
+ */
+public final class RecordCursor {
+    private final ByteBuffer in;
+    private final int count;
+    private final long baseTimestamp;
+    private int index = -1;
+    private int size;
+    private long timestampDelta;
+    private int offsetDelta;
+    private int keyAt;
+    private boolean hasKey;
+
+    /** A cursor before the first record. */
+    public RecordCursor(RawRecords records) {
+        in = records.bytes();
+        count = records.count();
+        baseTimestamp = records.batch().baseTimestamp();
+    }
+
+    /**
+     * Moves to the next record; false after the last record.
+     *
+     * @throws InvalidBatchException when the record is malformed, or bytes follow the last record
+     */
+    public boolean next() {
+        if (index + 1 == count) {
+            if (in.hasRemaining()) {
+                throw new InvalidBatchException(in.remaining() + " bytes follow the last of " + count + " records");
+            }
+            return false;
+        }
+        index++;
+        size = Varint.readInt(in);
+        if (size <= 0 || size > in.remaining()) {
+            throw malformed("says that it has " + size + " bytes of " + in.remaining());
+        }
+        int next = in.position() + size;
+        readFields();
+        if (in.position() != next) {
+            throw malformed("has fields that do not add up to its " + size + " bytes");
+        }
+        return true;
+    }
+
+    private void readFields() {
+        in.get(); // attributes: unused by the format
+        timestampDelta = Varint.readLong(in);
+        offsetDelta = Varint.readInt(in);
+        keyAt = in.position();
+        hasKey = skipField();
+        skipField();
+        int headers = Varint.readInt(in);
+        if (headers < 0) {
+            throw malformed("says that it has " + headers + " headers");
+        }
+        for (int i = 0; i < headers; i++) {
+            if (!skipField()) {
+                throw malformed("has a header without a name");
+            }
+            skipField();
+        }
+    }
+
+    /** Returns false for a field that is null. */
+    private boolean skipField() {
+        int bytes = RawRecord.fieldSize(in);
+        if (bytes > 0) {
+            in.position(in.position() + bytes);
+        }
+        return bytes >= 0;
+    }
+
+    private InvalidBatchException malformed(String what) {
+        return new InvalidBatchException("record " + index + " of " + count + " " + what);
+    }
+
+    /** The record's place in its batch, from 0. */
+    public int index() {
+        return index;
+    }
+
+    /** Whether the record's offset is that of its place. Some old producers give each record the batch's first offset. */
+    public boolean hasOwnOffset() {
+        return offsetDelta == index;
+    }
+
+    /** The record's bytes, not compressed and without its length. */
+    public int sizeInBytes() {
+        return size;
+    }
+
+    /** The producer's timestamp, in milliseconds since 1970. */
+    public long timestamp() {
+        return baseTimestamp + timestampDelta;
+    }
+
+    /** Whether the record's key is not null. */
+    public boolean hasKey() {
+        return hasKey;
+    }
+
+    /** Writes the record with the offset of its place. */
+    void copyTo(ByteBuffer out) {
+        ByteBuffer fields = in.slice(keyAt, in.position() - keyAt);
+        Varint.writeLong(out, 1L + Varint.sizeOf(timestampDelta) + Varint.sizeOf(index) + fields.remaining());
+        out.put((byte) 0);
+        Varint.writeLong(out, timestampDelta);
+        Varint.writeLong(out, index);
+        out.put(fields);
+    }
+}

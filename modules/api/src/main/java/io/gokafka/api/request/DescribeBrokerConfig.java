@@ -1,0 +1,25 @@
+package io.gokafka.api.request;
+
+import io.gokafka.api.BrokerId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Returns the settings that {@link AlterBrokerConfig} can change. Values of the source {@link DescribeConfig.Source#BROKER} come from the
+ * configuration of the broker that answers.
+ *
+ * @param broker empty for the values of a broker without values of its own
+ */
+public record DescribeBrokerConfig(Optional<BrokerId> broker) implements Request<DescribeBrokerConfig.Result> {
+    @Override
+    public Destination destination() {
+        return broker.isPresent() ? new Destination.NamedBroker(broker.get()) : new Destination.AnyBroker();
+    }
+
+    /** The settings, by name. */
+    public record Result(List<DescribeConfig.Entry> entries) implements Response {
+        public Result {
+            entries = List.copyOf(entries);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.gokafka.broker.dynamic;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.config.TopicSynonyms;
+import io.gokafka.api.request.DescribeConfig.Fallback;
+import io.gokafka.api.request.DescribeConfig.Source;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The values that the metadata has for brokers. A broker's own value overrides the cluster's value. Immutable.
+ *
+ * @param byBroker none of these maps is empty
+ */
+public record BrokerConfigs(Map<String, String> cluster, Map<BrokerId, Map<String, String>> byBroker) {
+    public static final BrokerConfigs NONE = new BrokerConfigs(Map.of(), Map.of());
+
+    /** The values that were set for one broker, or for the cluster. */
+    public Map<String, String> setFor(Optional<BrokerId> broker) {
+        return broker.map(id -> byBroker.getOrDefault(id, Map.of())).orElse(cluster);
+    }
+
+    /** With other values for one broker, or for the cluster. */
+    public BrokerConfigs with(Optional<BrokerId> broker, Map<String, String> values) {
+        if (broker.isEmpty()) {
+            return new BrokerConfigs(Map.copyOf(values), byBroker);
+        }
+        Map<BrokerId, Map<String, String>> changed = new HashMap<>(byBroker);
+        changed.put(broker.get(), Map.copyOf(values));
+        changed.values().removeIf(Map::isEmpty);
+        return new BrokerConfigs(cluster, Map.copyOf(changed));
+    }
+
+    /** Whoever has values: first the cluster, which is empty here, then the brokers. */
+    public List<Optional<BrokerId>> owners() {
+        return Stream.concat(
+                        Stream.of(Optional.<BrokerId>empty()),
+                        byBroker.keySet().stream().sorted().map(Optional::of))
+                .filter(owner -> !setFor(owner).isEmpty())
+                .toList();
+    }
+
+    /** The values of one setting, first the value that applies. */
+    public List<Fallback> valuesOf(String name, Optional<BrokerId> broker) {
+        return Stream.concat(
+                        broker
+                                .map(_ -> setFor(broker).get(name))
+                                .map(value -> new Fallback(value, Source.BROKER_OVERRIDE))
+                                .stream(),
+                        Stream.ofNullable(cluster.get(name)).map(value -> new Fallback(value, Source.CLUSTER)))
+                .toList();
+    }
+
+    /** A topic's own settings with the defaults that apply on a broker, by the names of topic settings. */
+    public Map<String, String> under(Map<String, String> own, Optional<BrokerId> broker) {
+        Map<String, String> values = inForce(broker);
+        if (values.isEmpty()) {
+            return own;
+        }
+        Map<String, String> all = new HashMap<>(own);
+        TopicSynonyms.ON_BROKERS.forEach((setting, name) -> all.computeIfAbsent(setting, _ -> values.get(name)));
+        return all;
+    }
+
+    /** The limits that apply on a broker. */
+    public BrokerLimits limits(Optional<BrokerId> broker) {
+        return BrokerLimits.of(inForce(broker));
+    }
+
+    private Map<String, String> inForce(Optional<BrokerId> broker) {
+        Map<String, String> values = new HashMap<>(cluster);
+        values.putAll(setFor(broker));
+        return values;
+    }
+}

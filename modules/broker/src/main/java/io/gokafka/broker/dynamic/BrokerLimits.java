@@ -1,0 +1,55 @@
+package io.gokafka.broker.dynamic;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** The limits that are set for a running broker. An empty limit is left to the broker's configuration. See {@link DynamicSettings}. */
+public record BrokerLimits(
+        OptionalInt connections,
+        OptionalInt perIp,
+        Map<InetAddress, Integer> perIpOverrides,
+        OptionalInt creationRate,
+        Optional<Duration> producerExpiration) {
+    static final int MAX_OVERRIDES = 1000;
+
+    /** From values that {@link DynamicSetting#stored} has given. */
+    static BrokerLimits of(Map<String, String> values) {
+        return new BrokerLimits(
+                number(values, DynamicSettings.CONNECTIONS),
+                number(values, DynamicSettings.PER_IP),
+                overrides(values.getOrDefault(DynamicSettings.PER_IP_OVERRIDES, "")),
+                number(values, DynamicSettings.CREATION_RATE),
+                number(values, DynamicSettings.PRODUCER_EXPIRATION).stream()
+                        .mapToObj(Duration::ofMillis)
+                        .findFirst());
+    }
+
+    /** The most connections from an address. */
+    public OptionalInt connectionsFrom(InetAddress address) {
+        Integer own = perIpOverrides.get(address);
+        return own == null ? perIp : OptionalInt.of(own);
+    }
+
+    private static OptionalInt number(Map<String, String> values, String name) {
+        return Stream.ofNullable(values.get(name)).mapToInt(Integer::parseInt).findFirst();
+    }
+
+    /** Takes neither host names nor zones: every broker must read the same addresses, without a look-up. */
+    static Map<InetAddress, Integer> overrides(String text) {
+        Map<InetAddress, Integer> limits = new HashMap<>();
+        for (String item : text.isEmpty() ? new String[0] : text.split(",", MAX_OVERRIDES)) {
+            int colon = item.lastIndexOf(':');
+            int count = Integer.parseInt(item.substring(colon + 1).strip());
+            if (colon < 0 || count < 0 || item.contains("%")) {
+                throw new IllegalArgumentException("it is not IP:COUNT");
+            }
+            limits.put(InetAddress.ofLiteral(item.substring(0, colon).strip()), count);
+        }
+        return Map.copyOf(limits);
+    }
+}

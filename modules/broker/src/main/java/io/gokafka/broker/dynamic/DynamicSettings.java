@@ -1,0 +1,171 @@
+package io.gokafka.broker.dynamic;
+
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Quantities;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.config.TopicSynonyms;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.config.BrokerConfig;
+import io.gokafka.broker.config.LimitKeys;
+import io.gokafka.broker.config.LogKeys;
+import io.gokafka.broker.config.RetentionKeys;
+import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.broker.topic.TopicSetting;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The table of the settings that can change while brokers run. */
+public final class DynamicSettings {
+    /** The keys of a broker's configuration that give topics a default, by the topic's setting. */
+    public static final Map<String, ConfigKey<?>> DEFAULTS_IN_FILE = Map.of(
+            "max.message.bytes",
+            LimitKeys.MAX_RECORD_BYTES,
+            "segment.bytes",
+            LogKeys.SEGMENT_BYTES,
+            "segment.ms",
+            LogKeys.SEGMENT_AGE,
+            "retention.ms",
+            RetentionKeys.RETENTION_TIME,
+            "retention.bytes",
+            RetentionKeys.RETENTION_BYTES);
+
+    /** A topic without settings, on a broker without settings. */
+    public static final TopicConfig USUAL_TOPIC = topicDefaults(BrokerConfig.from(Settings.defaults()));
+
+    static final String CONNECTIONS = "max.connections";
+    static final String PER_IP = "max.connections.per.ip";
+    static final String PER_IP_OVERRIDES = "max.connections.per.ip.overrides";
+    static final String CREATION_RATE = "max.connection.creation.rate";
+    static final String PRODUCER_EXPIRATION = "producer.id.expiration.ms";
+
+    private static final int NO_LIMIT = Integer.MAX_VALUE;
+
+    private static final List<DynamicSetting> OTHERS = List.of(
+            number(
+                    CONNECTIONS,
+                    1,
+                    10_000,
+                    "kafka-max-connections",
+                    "The most connections of Kafka's clients to a broker."),
+            number(
+                    PER_IP,
+                    0,
+                    NO_LIMIT,
+                    SecurityKeys.CONNECTIONS_PER_ADDRESS.name(),
+                    "The most connections of Kafka's clients from one IP address to a broker."),
+            new DynamicSetting(
+                    PER_IP_OVERRIDES,
+                    DescribeConfig.Type.STRING,
+                    "up to " + BrokerLimits.MAX_OVERRIDES + " of IP:COUNT, separated by commas",
+                    "Overrides max.connections.per.ip for some addresses. 0 keeps an address out.",
+                    "",
+                    Optional.empty(),
+                    text -> {
+                        var _ = BrokerLimits.overrides(text);
+                        return text.replaceAll("\\s", "");
+                    }),
+            number(
+                    CREATION_RATE,
+                    1,
+                    NO_LIMIT,
+                    "",
+                    "The most new connections of Kafka's clients that a broker takes in a second."),
+            number(
+                    PRODUCER_EXPIRATION,
+                    1000,
+                    86_400_000,
+                    RetentionKeys.PRODUCER_ID_EXPIRATION.name(),
+                    RetentionKeys.PRODUCER_ID_EXPIRATION.description()),
+            threads("background.threads", 10),
+            threads("log.cleaner.threads", 1),
+            threads("num.io.threads", 8),
+            threads("num.network.threads", 3),
+            threads("num.recovery.threads.per.data.dir", 2),
+            threads("num.replica.fetchers", 1));
+
+    /** By name. */
+    public static final List<DynamicSetting> ALL = Stream.concat(
+                    TopicSynonyms.ON_BROKERS.entrySet().stream()
+                            .map(each -> defaultOf(TopicSetting.named(each.getKey()), each.getValue())),
+                    OTHERS.stream())
+            .sorted(Comparator.comparing(DynamicSetting::name))
+            .toList();
+
+    private DynamicSettings() {}
+
+    /** The settings of a topic that overrides none, on a broker with this configuration. */
+    public static TopicConfig topicDefaults(BrokerConfig config) {
+        return TopicConfig.defaults(
+                config.log(),
+                config.limits().maxRecordBytes(),
+                new TopicConfig.Retention(
+                        config.retention().maxAgeMillis(), config.retention().maxBytes()));
+    }
+
+    /** Throws {@link RequestException} with {@code INVALID_REQUEST}, as Kafka does, when no setting of this name can change. */
+    public static DynamicSetting named(String name) {
+        return ALL.stream()
+                .filter(setting -> setting.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.INVALID_REQUEST,
+                        "'" + Printable.text(name) + "' is no setting that can change while brokers run: "
+                                + advice(name)));
+    }
+
+    private static String advice(String name) {
+        if (name.endsWith(".throttled.rate")) {
+            return "use 'gokafka brokers throttle'";
+        }
+        String meant = TopicSynonyms.ON_BROKERS.getOrDefault(name, name.replaceFirst("\\.(hours|minutes)$", ".ms"));
+        return ALL.stream()
+                .filter(setting ->
+                        setting.name().equals(meant) || setting.inFile().equals(Optional.of(name)))
+                .findFirst()
+                .map(setting -> "set " + setting.name() + " instead")
+                .orElse(
+                        "'gokafka brokers settings' lists those settings. Others stand in the broker's configuration file, and need a restart");
+    }
+
+    private static DynamicSetting defaultOf(TopicSetting setting, String name) {
+        return new DynamicSetting(
+                name,
+                setting.type(),
+                setting.allowed(),
+                setting.documentation() + " A topic's " + setting.name() + " overrides this setting.",
+                setting.text().apply(USUAL_TOPIC),
+                Optional.ofNullable(DEFAULTS_IN_FILE.get(setting.name())).map(ConfigKey::name),
+                value -> setting.told(value, setting.change().apply(USUAL_TOPIC, value)));
+    }
+
+    private static DynamicSetting threads(String name, int usual) {
+        return number(name, 1, usual, "", DescribeConfig.Entry.NO_EFFECT + "a broker sizes its threads itself.");
+    }
+
+    /** @param inFile empty when a broker's configuration has no such key */
+    private static DynamicSetting number(String name, int min, int usual, String inFile, String documentation) {
+        return new DynamicSetting(
+                name,
+                DescribeConfig.Type.INT,
+                min + " to " + Integer.MAX_VALUE,
+                documentation,
+                Integer.toString(usual),
+                Optional.of(inFile).filter(key -> !key.isEmpty()),
+                text -> {
+                    int value = name.endsWith(".ms") && !text.matches("\\d+")
+                            ? Math.toIntExact(Quantities.duration(text).toMillis())
+                            : Integer.parseInt(text);
+                    if (value < min) {
+                        throw new IllegalArgumentException("it is out of range");
+                    }
+                    return Integer.toString(value);
+                });
+    }
+}

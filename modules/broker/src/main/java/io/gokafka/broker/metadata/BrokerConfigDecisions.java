@@ -1,0 +1,112 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.AlterBrokerConfig;
+import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.AlterTopicConfig.Change;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.dynamic.BrokerConfigs;
+import io.gokafka.broker.dynamic.BrokerLimits;
+import io.gokafka.broker.dynamic.DynamicSetting;
+import io.gokafka.broker.dynamic.DynamicSettings;
+import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What changes of the settings of running brokers come to: all of them, or none. Pure. */
+public final class BrokerConfigDecisions {
+    /** A record of the metadata holds no longer text. */
+    private static final int MAX_VALUE = 20_000;
+
+    private BrokerConfigDecisions() {}
+
+    static Decision<AlterBrokerConfig.Result> alter(ClusterState state, AlterBrokerConfig request) {
+        ClusterImage image = state.view();
+        request.broker().filter(id -> image.broker(id).isEmpty()).ifPresent(id -> {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_BROKER, "there is no broker '" + id + "': gokafka brokers list shows all");
+        });
+        ConfigDecisions.checkNamedOnce(request.changes());
+        if (isApplied(image, request)) {
+            return Decision.unchanged(new AlterBrokerConfig.Result());
+        }
+        requireLevel(image);
+        Map<String, String> values = changed(image.brokerConfigs(), request);
+        check(image, image.brokerConfigs().with(request.broker(), values));
+        return ClusterDecisions.decision(
+                request.validateOnly()
+                        ? List.of()
+                        : List.of(new ClusterRecord.BrokerConfigured(request.broker(), values)),
+                new AlterBrokerConfig.Result());
+    }
+
+    /** Throws {@code UNSUPPORTED} while a broker may not know these settings. */
+    public static void requireLevel(ClusterImage image) {
+        image.level().require(FeatureLevel.BROKER_CONFIGS, "settings of running brokers");
+    }
+
+    /** Whether the request would change nothing in this image. */
+    public static boolean isApplied(ClusterImage image, AlterBrokerConfig request) {
+        return changed(image.brokerConfigs(), request)
+                .equals(image.brokerConfigs().setFor(request.broker()));
+    }
+
+    private static Map<String, String> changed(BrokerConfigs before, AlterBrokerConfig request) {
+        Map<String, String> values = new TreeMap<>(request.replace() ? Map.of() : before.setFor(request.broker()));
+        for (Change change : request.changes()) {
+            if (change.operation() == AlterTopicConfig.Operation.DELETE) {
+                values.remove(change.name()); // of any name, as in Kafka
+            } else {
+                values.put(change.name(), value(change, before.valuesOf(change.name(), request.broker())));
+            }
+        }
+        return values;
+    }
+
+    private static String value(Change change, List<DescribeConfig.Fallback> before) {
+        DynamicSetting setting = DynamicSettings.named(change.name());
+        if (ConfigDecisions.value(change).length() > MAX_VALUE) {
+            throw new RequestException(
+                    ErrorCode.INVALID_CONFIG,
+                    "the value of '" + setting.name() + "' may have at most " + MAX_VALUE + " characters");
+        }
+        if (change.operation() == AlterTopicConfig.Operation.SET) {
+            return setting.stored(ConfigDecisions.value(change));
+        }
+        if (setting.type() != DescribeConfig.Type.LIST) {
+            throw ConfigDecisions.noList(setting.name());
+        }
+        return setting.stored(ConfigDecisions.edited(
+                before.isEmpty() ? setting.usual() : before.getFirst().value(), change));
+    }
+
+    private static void check(ClusterImage image, BrokerConfigs after) {
+        for (Optional<BrokerId> owner : after.owners()) {
+            BrokerLimits limits = after.limits(owner);
+            if (limits.perIp().orElse(1) == 0 && limits.perIpOverrides().isEmpty()) {
+                throw new RequestException(
+                        ErrorCode.INVALID_CONFIG,
+                        "max.connections.per.ip=0 would keep every client out: name the allowed addresses in max.connections.per.ip.overrides");
+            }
+        }
+        ConfigDecisions.checkWithDefaults(Map.of(), after);
+        Set<Map<String, String>> checked = new HashSet<>();
+        for (ClusterImage.Topic topic : image.topics().values()) {
+            try {
+                if (checked.add(topic.configs())) {
+                    ConfigDecisions.checkWithDefaults(topic.configs(), after);
+                }
+            } catch (RequestException e) {
+                throw new RequestException(
+                        e.code(), "the defaults would not fit topic '" + topic.name() + "': " + e.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.gokafka.broker.partition;
+
+import io.gokafka.api.record.Compression;
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.RawRecords;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.security.CpuThreads;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Decompresses a produced batch on a thread that fits the batch's size. The more memory or time a batch takes, the fewer such batches are
+ * handled at once. The methods throw {@link InvalidBatchException} for a batch that is damaged or too large.
+ *
+ * @param topic topics take turns at the threads
+ */
+record ProducedRecords(String topic, RecordBatch batch) {
+    /** Up to four such batches are handled side by side. */
+    static final int MEDIUM_BYTES = partOfHeap(128);
+
+    /** A batch is in memory up to four times while it is compressed again. */
+    private static final int MAX_REWRITTEN_BYTES = partOfHeap(16);
+
+    private static final int MAX_CHECKED_BYTES = partOfHeap(8);
+
+    /** Compressing this much takes about as long as decompressing {@link Unfolding#SMALL_BYTES}. */
+    private static final int QUICK_BYTES = 128 << 10;
+
+    private static final CpuThreads MEDIUM = new CpuThreads("compressed batches");
+    private static final CpuThreads SLOW = new CpuThreads("batches with a high compression level", 1, 4096);
+
+    private static int partOfHeap(int parts) {
+        return Math.clamp(Runtime.getRuntime().maxMemory() / parts, Unfolding.SMALL_BYTES, Unfolding.MAX_BYTES);
+    }
+
+    <T> T check(Function<RawRecords, T> check) {
+        if (batch.compression() == Compression.NONE) {
+            return check.apply(RawRecords.of(batch));
+        }
+        return here(Unfolding.SMALL_BYTES, check).orElseGet(() -> onThreads(MAX_CHECKED_BYTES, check));
+    }
+
+    /** @param isSlow whether the work may take seconds, for which no other topic must wait */
+    <T> T rewrite(boolean isSlow, Function<RawRecords, T> work) {
+        if (batch.sizeInBytes() > MAX_REWRITTEN_BYTES) {
+            throw new InvalidBatchException.TooLarge(MAX_REWRITTEN_BYTES);
+        }
+        if (isSlow) {
+            return SLOW.call(source(), () -> work.apply(RawRecords.of(batch, MAX_REWRITTEN_BYTES)));
+        }
+        return here(QUICK_BYTES, work).orElseGet(() -> onThreads(MAX_REWRITTEN_BYTES, work));
+    }
+
+    /** One request may have thousands of batches, so Raft's threads get the carrier after a larger batch. */
+    @SuppressWarnings("ThreadPriorityCheck") // a virtual thread is never preempted
+    private <T> Optional<T> here(int maxBytes, Function<RawRecords, T> work) {
+        // Does not hold the records, so that a thread that has yielded takes no memory.
+        record Done<R>(R result, int bytes) {}
+        Optional<Done<T>> done = Unfolding.within(batch, maxBytes)
+                .map(records -> new Done<>(work.apply(records), records.sizeInBytes()));
+        if (done.isPresent() && done.get().bytes() > maxBytes / 8) {
+            Thread.yield();
+        }
+        return done.map(Done::result);
+    }
+
+    private <T> T onThreads(int maxBytes, Function<RawRecords, T> work) {
+        return MEDIUM.call(source(), () -> Unfolding.within(batch, MEDIUM_BYTES).map(work))
+                .orElseGet(() -> Unfolding.LARGE.call(source(), () -> work.apply(RawRecords.of(batch, maxBytes))));
+    }
+
+    private List<String> source() {
+        return List.of("produce " + topic);
+    }
+}

@@ -1,0 +1,81 @@
+package io.gokafka.broker.request;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.AlterBrokerConfig;
+import io.gokafka.api.request.DescribeBrokerConfig;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.config.BrokerSettings;
+import io.gokafka.broker.dynamic.DynamicSettings;
+import io.gokafka.broker.metadata.BrokerConfigDecisions;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.peer.MetadataLeader;
+import io.gokafka.broker.state.FeatureLevel;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Changes and describes the settings of running brokers. */
+record BrokerConfigHandlers(ClusterMetadata metadata, MetadataLeader leader, BrokerSettings file) {
+    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
+
+    void addTo(RequestRouter router) {
+        router.addBlocking(AlterBrokerConfig.class, this::alter);
+        router.addBlocking(DescribeBrokerConfig.class, (request, _) -> describe(request.broker()));
+    }
+
+    /** Waits for this broker's metadata to show the change, so that the client's next request sees the new values. */
+    private AlterBrokerConfig.Result alter(AlterBrokerConfig request, RequestContext context)
+            throws InterruptedException {
+        if (!BrokerConfigDecisions.isApplied(metadata.image(), request)) {
+            // A new cluster reaches this level a moment after its start.
+            metadata.await(image -> image.level().includes(FeatureLevel.BROKER_CONFIGS), SEEN_WITHIN);
+        }
+        try {
+            var _ = leader.apply(request, () -> metadata.alterConfig(request), context);
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNSUPPORTED) {
+                throw e;
+            }
+            // Tools also remove values while an earlier version leads the metadata, and no value is set then.
+            if (!BrokerConfigDecisions.isApplied(metadata.image(), request)) {
+                BrokerConfigDecisions.requireLevel(metadata.image());
+                throw e;
+            }
+        }
+        if (!request.validateOnly()) {
+            metadata.await(image -> BrokerConfigDecisions.isApplied(image, request), SEEN_WITHIN);
+        }
+        return new AlterBrokerConfig.Result();
+    }
+
+    private DescribeBrokerConfig.Result describe(Optional<BrokerId> broker) {
+        ClusterImage image = metadata.image();
+        if (broker.isPresent() && image.broker(broker.get()).isEmpty()) {
+            throw new RequestException(ErrorCode.UNKNOWN_BROKER, "there is no broker '" + broker.get() + "'");
+        }
+        return new DescribeBrokerConfig.Result(DynamicSettings.ALL.stream()
+                .map(setting -> ConfigDescription.entry(
+                        setting.name(),
+                        setting.type(),
+                        setting.documentation(),
+                        image.brokerConfigs().valuesOf(setting.name(), broker),
+                        setting.inFile().flatMap(this::inFile),
+                        setting.usual()))
+                .toList());
+    }
+
+    /** In Kafka's form. */
+    private Optional<String> inFile(String name) {
+        return file.keys().stream()
+                .filter(key -> key.name().equals(name) && file.settings().isSet(key))
+                .findFirst()
+                .map(key -> switch ((Object) file.settings().get(key)) {
+                    case Duration time -> Long.toString(time.toMillis());
+                    case Integer count
+                    when count == 0 -> Integer.toString(Integer.MAX_VALUE); // no limit of connections
+                    case Object value -> value.toString();
+                });
+    }
+}

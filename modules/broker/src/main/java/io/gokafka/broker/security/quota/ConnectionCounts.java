@@ -1,0 +1,82 @@
+package io.gokafka.broker.security.quota;
+
+import io.gokafka.api.security.AddressLimit;
+import io.gokafka.broker.dynamic.BrokerLimits;
+import io.gokafka.broker.security.audit.Audit;
+import io.gokafka.broker.security.audit.AuditEvent;
+import java.net.InetAddress;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+
+/**
+ * Adds the limits of a running broker to the limit of its configuration. Only Kafka's clients are counted, so that no value keeps other
+ * brokers out, nor the command that takes the value back.
+ */
+public final class ConnectionCounts implements AddressLimit {
+    private final AddressLimit configured;
+    private final Supplier<BrokerLimits> limits;
+    private final Audit audit;
+    private final InstantSource clock;
+    private final Map<InetAddress, Integer> open = new HashMap<>();
+    private long second;
+    private int newInSecond;
+
+    public ConnectionCounts(AddressLimit configured, Supplier<BrokerLimits> limits, Audit audit, InstantSource clock) {
+        this.configured = configured;
+        this.limits = limits;
+        this.audit = audit;
+        this.clock = clock;
+    }
+
+    @Override
+    public Optional<Runnable> admit(InetAddress address) {
+        return configured.admit(address);
+    }
+
+    @Override
+    public OptionalInt maxKafkaConnections() {
+        return limits.get().connections();
+    }
+
+    @Override
+    public synchronized Optional<Runnable> admitKafkaClient(InetAddress address) {
+        BrokerLimits now = limits.get();
+        OptionalInt max = now.connectionsFrom(address);
+        if (max.isPresent() && open.getOrDefault(address, 0) >= max.getAsInt()) {
+            return refuse(
+                    address,
+                    "the address may have " + max.getAsInt()
+                            + " connections, see max.connections.per.ip and its overrides");
+        }
+        if (countNew() > now.creationRate().orElse(Integer.MAX_VALUE)) {
+            return refuse(address, "too many connections begin in a second, see max.connection.creation.rate");
+        }
+        return (max.isPresent() ? AddressLimit.NONE : configured).admit(address).map(end -> {
+            open.merge(address, 1, Integer::sum);
+            return () -> {
+                leave(address);
+                end.run();
+            };
+        });
+    }
+
+    private int countNew() {
+        long now = clock.instant().getEpochSecond();
+        newInSecond = now == second ? newInSecond + 1 : 1;
+        second = now;
+        return newInSecond;
+    }
+
+    private Optional<Runnable> refuse(InetAddress address, String why) {
+        audit.refused(new AuditEvent(false, "", address.getHostAddress(), "", "Connection", Optional.empty(), why));
+        return Optional.empty();
+    }
+
+    private synchronized void leave(InetAddress address) {
+        open.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
+    }
+}

@@ -1,0 +1,31 @@
+package io.gokafka.cli.command;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows the settings that can change while brokers run. */
+final class BrokersSettingsCommand implements Command {
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        Optional<BrokerId> broker = BrokerViews.optionalId(invocation);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<DescribeConfig.Entry> settings = client.brokers().settings(broker);
+            output.show(
+                    invocation.out(),
+                    () -> TopicsSettingsCommand.table(settings),
+                    json -> TopicsSettingsCommand.json(json, settings));
+        }
+        return ExitCode.OK;
+    }
+}
