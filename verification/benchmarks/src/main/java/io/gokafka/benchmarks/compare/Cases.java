@@ -19,6 +19,10 @@ final class Cases {
                 }
             }
         }
+        for (String codec : List.of("lz4", "zstd")) {
+            cases.add(new CompressionCase(codec, false));
+            cases.add(new CompressionCase(codec, true));
+        }
         cases.add(new TransactionCase(1_000, 12));
         cases.add(new ConsumeCase(100));
         cases.add(new ConsumeCase(1_000));

@@ -5,6 +5,7 @@ import io.gokafka.benchmarks.peer.Peer;
 import io.gokafka.benchmarks.report.Figures;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -70,8 +71,14 @@ final class Round implements AutoCloseable {
 
     /** Creates a topic of three replicas of which two must have what is acknowledged, and waits until all is led. */
     String createTopic(int partitions) throws ExecutionException, InterruptedException {
+        return createTopic(partitions, Map.of());
+    }
+
+    String createTopic(int partitions, Map<String, String> settings) throws ExecutionException, InterruptedException {
+        Map<String, String> configs = new HashMap<>(settings);
+        configs.put("min.insync.replicas", "2");
         String topic = "compare-" + ++topics;
-        NewTopic created = new NewTopic(topic, partitions, REPLICAS).configs(Map.of("min.insync.replicas", "2"));
+        NewTopic created = new NewTopic(topic, partitions, REPLICAS).configs(configs);
         create(created);
         while (!isLed(topic, partitions)) {
             Thread.sleep(10);

@@ -36,25 +36,31 @@ final class Tools {
      */
     Produced produce(String bootstrap, String topic, long records, int size, int throughput, List<String> settings)
             throws IOException, InterruptedException {
-        return produce(bootstrap, topic, records, size, throughput, settings, List.of());
+        return produce(
+                bootstrap, topic, records, throughput, settings, List.of("--record-size", Integer.toString(size)));
+    }
+
+    /** The same at full speed, with the lines of a file as the records. */
+    Produced produce(String bootstrap, String topic, long records, Path lines, List<String> settings)
+            throws IOException, InterruptedException {
+        return produce(bootstrap, topic, records, -1, settings, List.of("--payload-file", lines.toString()));
     }
 
     /** The same in transactions that are committed at an interval, one after the other. */
     Produced produceInTransactions(String bootstrap, String topic, long records, int size, Duration interval)
             throws IOException, InterruptedException {
-        List<String> transactions =
-                List.of("--transactional-id", topic, "--transaction-duration-ms", Long.toString(interval.toMillis()));
-        return produce(bootstrap, topic, records, size, -1, List.of(), transactions);
+        List<String> transactions = List.of(
+                "--record-size",
+                Integer.toString(size),
+                "--transactional-id",
+                topic,
+                "--transaction-duration-ms",
+                Long.toString(interval.toMillis()));
+        return produce(bootstrap, topic, records, -1, List.of(), transactions);
     }
 
     private Produced produce(
-            String bootstrap,
-            String topic,
-            long records,
-            int size,
-            int throughput,
-            List<String> settings,
-            List<String> more)
+            String bootstrap, String topic, long records, int throughput, List<String> settings, List<String> more)
             throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(
                 "--bootstrap-server",
@@ -63,8 +69,6 @@ final class Tools {
                 topic,
                 "--num-records",
                 Long.toString(records),
-                "--record-size",
-                Integer.toString(size),
                 "--throughput",
                 Integer.toString(throughput),
                 "--warmup-records",
