@@ -78,6 +78,8 @@
     <error-prone.version>2.52.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- Clients under test: an old one, and the tools, whose newest release on Central is this. -->
+    <mockito.version>5.24.0</mockito.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <kafka-old.version>2.8.2</kafka-old.version>
     <kafka-tools.version>4.3.1</kafka-tools.version>
     <!-- The version that kafka-streams ${kafka.version} is compiled against. -->
@@ -565,6 +567,14 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <!-- -Pkafka-tests: the adapter for Apache Kafka's own tests, whose jars no other build needs. -->
+    <profile>
+      <id>kafka-tests</id>
+      <modules>
+        <module>verification/kafka-tests</module>
+      </modules>
     </profile>
 
     <!-- -Pci: only the tests with the tag "ci". -->
