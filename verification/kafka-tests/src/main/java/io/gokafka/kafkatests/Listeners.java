@@ -104,7 +104,7 @@ final class Listeners {
                 .replace("ANONYMOUS", ADMIN);
     }
 
-    /** Each worker has 500 ports, below those that the system gives to outgoing connections. */
+    /** Each worker process uses its own 500 ports. The ports lie below the range for outgoing connections. */
     private static int nextPort() {
         return Integer.getInteger("first.port", 6000) + PORTS_GIVEN.getAndIncrement() % 500;
     }

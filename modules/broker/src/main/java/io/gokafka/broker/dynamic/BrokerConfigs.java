@@ -34,7 +34,7 @@ public record BrokerConfigs(Map<String, String> cluster, Map<BrokerId, Map<Strin
         return new BrokerConfigs(cluster, Map.copyOf(changed));
     }
 
-    /** Whoever has values: first the cluster, which is empty here, then the brokers. */
+    /** The cluster and the brokers that have settings. The cluster comes first, as an empty {@code Optional}. */
     public List<Optional<BrokerId>> owners() {
         return Stream.concat(
                         Stream.of(Optional.<BrokerId>empty()),

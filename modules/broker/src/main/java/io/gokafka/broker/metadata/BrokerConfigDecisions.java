@@ -29,10 +29,7 @@ public final class BrokerConfigDecisions {
 
     static Decision<AlterBrokerConfig.Result> alter(ClusterState state, AlterBrokerConfig request) {
         ClusterImage image = state.view();
-        request.broker().filter(id -> image.broker(id).isEmpty()).ifPresent(id -> {
-            throw new RequestException(
-                    ErrorCode.UNKNOWN_BROKER, "there is no broker '" + id + "': gokafka brokers list shows all");
-        });
+        request.broker().ifPresent(image::requireBroker);
         ConfigDecisions.checkNamedOnce(request.changes());
         if (isApplied(image, request)) {
             return Decision.unchanged(new AlterBrokerConfig.Result());

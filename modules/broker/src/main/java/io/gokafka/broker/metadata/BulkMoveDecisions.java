@@ -89,10 +89,7 @@ final class BulkMoveDecisions {
             AssignmentRules.check(image, request.to());
         }
         request.from().ifPresent(from -> {
-            if (image.broker(from).isEmpty()) {
-                throw new RequestException(
-                        ErrorCode.UNKNOWN_BROKER, "there is no broker '" + from + "': gokafka brokers list shows all");
-            }
+            image.requireBroker(from);
             if (request.to().contains(from)) {
                 throw AssignmentRules.refused("broker '" + from + "' cannot both give its replicas away and get them");
             }

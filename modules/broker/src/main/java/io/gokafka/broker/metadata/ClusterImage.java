@@ -4,6 +4,8 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.DescribeThrottles;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.dynamic.BrokerConfigs;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.HashMap;
@@ -210,6 +212,13 @@ public record ClusterImage(
     /** A member by its name. */
     public Optional<ClusterRecord.BrokerRegistered> broker(BrokerId id) {
         return brokers.stream().filter(b -> b.id().equals(id)).findFirst();
+    }
+
+    /** The broker that a request names. Throws {@code UNKNOWN_BROKER} when the cluster has no broker with this id. */
+    public ClusterRecord.BrokerRegistered requireBroker(BrokerId id) {
+        return broker(id)
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.UNKNOWN_BROKER, "there is no broker '" + id + "': gokafka brokers list shows all"));
     }
 
     /** A topic's settings with the defaults that were set for a running broker. Those defaults do not apply to internal topics. */

@@ -19,7 +19,7 @@ final class RemovalDecisions {
 
     /** Marks the broker and places its replicas on others. */
     static List<ClusterRecord> drain(ClusterImage image, BrokerId id, Set<BrokerId> reachable, DiskRoom room) {
-        BrokerRegistered broker = known(image, id);
+        BrokerRegistered broker = image.requireBroker(id);
         if (image.brokers().size() == 1) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "broker '" + id + "' is the only member: it cannot be removed");
@@ -88,7 +88,7 @@ final class RemovalDecisions {
      * gone and have too few replicas since are the {@link Controller}'s to fill up, as when a broker joins.
      */
     static List<ClusterRecord> cancel(ClusterImage image, BrokerId id) {
-        BrokerRegistered broker = known(image, id);
+        BrokerRegistered broker = image.requireBroker(id);
         if (!broker.draining()) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "broker '" + id + "' is not being removed: nothing was changed");
@@ -131,12 +131,6 @@ final class RemovalDecisions {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "broker '" + id + "' stays: its removal was cancelled meanwhile");
         }
-    }
-
-    private static BrokerRegistered known(ClusterImage image, BrokerId id) {
-        return image.broker(id)
-                .orElseThrow(() -> new RequestException(
-                        ErrorCode.UNKNOWN_BROKER, "there is no broker '" + id + "': gokafka brokers list shows all"));
     }
 
     private static BrokerRegistered marked(BrokerRegistered broker, boolean draining) {

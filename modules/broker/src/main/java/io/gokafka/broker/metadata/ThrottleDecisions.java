@@ -22,10 +22,7 @@ public final class ThrottleDecisions {
     /** Changes the rates of a broker or of the cluster. Removing a rate that is not set is no error, at any feature level. */
     static Decision<AlterThrottle.Result> alter(ClusterState state, AlterThrottle request) {
         ClusterImage image = state.view();
-        request.broker().filter(id -> image.broker(id).isEmpty()).ifPresent(id -> {
-            throw new RequestException(
-                    ErrorCode.UNKNOWN_BROKER, "there is no broker '" + id + "': gokafka brokers list shows all");
-        });
+        request.broker().ifPresent(image::requireBroker);
         Throttle before = setFor(image, request.broker());
         Throttle after = changed(before, request);
         if (!after.equals(before)) {

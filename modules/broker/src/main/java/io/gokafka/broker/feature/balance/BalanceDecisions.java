@@ -58,10 +58,7 @@ final class BalanceDecisions {
     static List<ClusterRecord> drain(ClusterImage image, DrainBroker request) {
         requireLevel(image);
         BrokerId id = request.id();
-        if (image.broker(id).isEmpty()) {
-            throw new RequestException(
-                    ErrorCode.UNKNOWN_BROKER, "there is no broker '" + id + "': gokafka brokers list shows all");
-        }
+        image.requireBroker(id);
         boolean isDrained = image.balance().drained().contains(id);
         return isDrained == request.cancel() ? List.of(new ClusterRecord.DrainSet(id, !request.cancel())) : List.of();
     }

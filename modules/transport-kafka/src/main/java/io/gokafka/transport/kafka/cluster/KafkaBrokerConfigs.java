@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A broker's read-only settings by the names and in the units that Kafka has for them. Those that mean nothing here are not there. */
+/** A broker's read-only settings with Kafka's names and units. Kafka's settings without a meaning in gokafka are left out. */
 final class KafkaBrokerConfigs {
     private static final List<Row> ROWS = List.of(
             same("socket.request.max.bytes", "kafka-max-request-bytes"),
