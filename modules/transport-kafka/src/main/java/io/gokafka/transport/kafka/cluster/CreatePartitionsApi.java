@@ -67,19 +67,25 @@ final class CreatePartitionsApi implements Api<CreatePartitionsRequestData> {
             Supplier<KafkaBrokers> brokers,
             CreatePartitionsRequestData request,
             Call call) {
-        if (topic.assignments() != null && topic.assignments().isEmpty()) {
-            return CompletableFuture.completedFuture(new CreatePartitionsTopicResult()
-                    .setName(topic.name())
-                    .setErrorCode(Errors.INVALID_REPLICA_ASSIGNMENT.code())
-                    .setErrorMessage(
-                            "the assignment is empty; name the replicas of each new partition, or give no assignment"));
-        }
-        CompletableFuture<CreatePartitions.Result> created =
-                Answers.attempt(() -> requests.submit(read(topic, brokers, request.validateOnly()), call.context()));
+        // As in Kafka, the rights and the topic are checked before an empty assignment is refused.
+        boolean emptyAssignment =
+                topic.assignments() != null && topic.assignments().isEmpty();
+        CompletableFuture<CreatePartitions.Result> created = Answers.attempt(
+                () -> requests.submit(read(topic, brokers, request.validateOnly() || emptyAssignment), call.context()));
         return Answers.map(
                 Answers.within(created, request.timeoutMs()),
-                _ -> new CreatePartitionsTopicResult().setName(topic.name()),
+                _ -> emptyAssignment
+                        ? refuseEmptyAssignment(topic.name())
+                        : new CreatePartitionsTopicResult().setName(topic.name()),
                 failure -> failed(topic.name(), failure));
+    }
+
+    private static CreatePartitionsTopicResult refuseEmptyAssignment(String name) {
+        return new CreatePartitionsTopicResult()
+                .setName(name)
+                .setErrorCode(Errors.INVALID_REPLICA_ASSIGNMENT.code())
+                .setErrorMessage(
+                        "the assignment is empty; name the replicas of each new partition, or give no assignment");
     }
 
     private static CreatePartitions read(
