@@ -152,6 +152,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Group {{ $labels.group }} has given up records of {{ $labels.topic }}. Mend the cause, then run 'gokafka groups redrive'."
+      - alert: GokafkaJobsLost
+        # The second part fires for a queue whose first sample has lost jobs already.
+        expr: >-
+          delta((max by (job, group, topic) (gokafka_queue_dropped_total + gokafka_queue_expired_total))[15m:1m]) > 0
+          or (max by (job, group, topic) (gokafka_queue_dropped_total + gokafka_queue_expired_total) > 0
+            unless max by (job, group, topic) (last_over_time(gokafka_queue_expired_total[1h] offset 15m)))
+        labels: {severity: critical}
+        annotations:
+          summary: "Jobs of {{ $labels.topic }} have ended without a dead letter, or were deleted before group {{ $labels.group }} finished them. Run 'gokafka queues describe'."
       - alert: GokafkaDeadLettersStuck
         expr: max by (job, group, topic) (gokafka_queue_dead_pending) > 0
         for: 10m

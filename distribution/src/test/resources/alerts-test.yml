@@ -72,6 +72,12 @@ tests:
       - {series: 'gokafka_queue_dead_total{job="k",instance="a",group="dying",topic="t"}', values: 0x38 1x6}
       - {series: 'gokafka_queue_dead_total{job="k",instance="a",group="fine",topic="t"}', values: 7x38 stale}
       - {series: 'gokafka_queue_dead_total{job="k",instance="b",group="fine",topic="t"}', values: _x38 7x6}
+      - {series: 'gokafka_queue_dropped_total{job="k",group="expiring",topic="t"}', values: 0x45}
+      - {series: 'gokafka_queue_expired_total{job="k",group="expiring",topic="t"}', values: 0x38 3x6}
+      - {series: 'gokafka_queue_dropped_total{job="k",group="new",topic="t"}', values: _x38 1x6}
+      - {series: 'gokafka_queue_expired_total{job="k",group="new",topic="t"}', values: _x38 0x6}
+      - {series: 'gokafka_queue_dropped_total{job="k",group="fine",topic="t"}', values: 2x45}
+      - {series: 'gokafka_queue_expired_total{job="k",group="fine",topic="t"}', values: 2x45}
       - {series: 'gokafka_queue_dead_pending{job="k",group="stuck",topic="t"}', values: 1x45}
       - {series: 'gokafka_queue_dead_pending{job="k",group="fine",topic="t"}', values: 0x42 1x2}
     promql_expr_test:
@@ -81,6 +87,8 @@ tests:
           - {labels: '{alertname="GokafkaQueueFallsBehind",group="slow"}', value: 1}
           - {labels: '{alertname="GokafkaDeadLetters",group="dying"}', value: 1}
           - {labels: '{alertname="GokafkaDeadLettersStuck",group="stuck"}', value: 1}
+          - {labels: '{alertname="GokafkaJobsLost",group="expiring"}', value: 1}
+          - {labels: '{alertname="GokafkaJobsLost",group="new"}', value: 1}
   - name: a broker in trouble
     interval: 1m
     input_series:

@@ -5,6 +5,7 @@
  * <ul>
  *   <li>{@code io.gokafka.api}: names and addresses that everything shares;
  *   <li>{@code io.gokafka.api.record}: the record batch, the unit of storage, replication and transport, and the SPI of its codecs;
+ *   <li>{@code io.gokafka.api.memory}: the budgets of the heap;
  *   <li>{@code io.gokafka.api.config}: typed settings of plugins;
  *   <li>{@code io.gokafka.api.storage}: the storage SPI, and in {@code support} what storages have in common;
  *   <li>{@code io.gokafka.api.consensus}: the consensus SPI;
@@ -21,6 +22,7 @@ module io.gokafka.api {
     exports io.gokafka.api;
     exports io.gokafka.api.config;
     exports io.gokafka.api.consensus;
+    exports io.gokafka.api.memory;
     exports io.gokafka.api.record;
     exports io.gokafka.api.request;
     exports io.gokafka.api.schema;

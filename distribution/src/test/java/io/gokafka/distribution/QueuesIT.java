@@ -44,6 +44,10 @@ class QueuesIT {
         String guide = Files.readString(CLONE.resolve("docs/queues.md"));
         List<String> outputs = new ArrayList<>();
         try (TestCluster cluster = TestCluster.ofThree(directory)) {
+            run(cluster, "gokafka queues create other --attempts 3 --pause 10m");
+            assertEquals(
+                    "queue other exists on topic other: 4 attempts, pauses from 10m up to 10m, dead letters in dlq.other\n",
+                    run(cluster, "gokafka queues create other --attempts 4"));
             for (String command : COMMAND.matcher(guide)
                     .results()
                     .map(found -> found.group(1))
@@ -53,7 +57,10 @@ class QueuesIT {
         }
         String all = String.join("", outputs);
         assertTrue(
-                Pattern.compile("(?m)^mails +0 +3 +0 +0 +2 +1 +-$").matcher(all).find(), all);
+                Pattern.compile("(?m)^mails +0 +0 +0 +0 +2 +1 +0 +0 +-$")
+                        .matcher(all)
+                        .find(),
+                all);
         assertTrue(all.contains("__dlq.errors.offset=2"), all);
         assertTrue(all.contains("sent 1 dead letter from dlq.mails back\nnobody\n"), all);
         assertTrue(all.endsWith("deleted group mailer\n"), all);

@@ -71,6 +71,25 @@ class ConsoleIT {
     }
 
     @Test
+    void aChosenDeadLetterIsSentBack(Kafka kafka) throws Exception {
+        String queue = kafka.topic(1);
+        for (List<String> command : List.of(
+                List.of("queues", "create", queue),
+                List.of("produce", "--topic", queue, "first"),
+                List.of("produce", "--topic", queue, MARKUP),
+                List.of("consume", "--topic", queue, "--queue", queue, "--ack", "reject", "--max-messages", "2"))) {
+            Image.Result result = Image.built()
+                    .run(Stream.concat(
+                                    command.stream(),
+                                    Stream.of("-b", kafka.cluster().bootstrap()))
+                            .toArray(String[]::new));
+            assertEquals(0, result.exit(), result.err());
+        }
+        browse("http://" + kafka.cluster().node(0).http(), "queue", queue);
+        assertEquals(List.of("first", MARKUP, MARKUP), Reading.values(Reading.all(kafka, queue, 0)));
+    }
+
+    @Test
     void listShowsItsNewRowsWhenOtherRowsGo(Kafka kafka) throws Exception {
         String first = Kafka.name("first");
         String second = Kafka.name("second");

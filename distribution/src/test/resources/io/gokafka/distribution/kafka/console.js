@@ -55,6 +55,18 @@ async function open(list, name) {
 }
 
 const scenarios = {
+  async queue(name) {
+    await open('Queues', name);
+    await see('no workers');
+    await see('Offset rejected by client.');
+    await use('checkbox', `${name}-0@1`);
+    await inspect('queue');
+    await use('button', 'Send chosen dead letters back');
+    await use('button', 'Send back');
+    await see('Sent 1 dead letter back');
+    await see('redriven');
+  },
+
   async search(topic) {
     await see('Brokers up');
     await inspect('overview');

@@ -173,6 +173,20 @@ final class LayersTest {
                 "use an interface in feature.contract");
     }
 
+    /** The SPI's slices have no budget. Code that serves clients gets their bytes by {@code LoadedBatches}, which demands a reservation. */
+    @Test
+    void batchesReachTheHeapOnlyWithAReservation() {
+        Pattern unreserved = Pattern.compile("(\\.|::)toBuffer\\b");
+        assertEquals(
+                List.of("LoadedBatches.java"),
+                ofBroker().stream()
+                        .filter(source -> !part(source.inPackage(), 0).equals("offline")
+                                && !source.code().contains("implements LogSlice"))
+                        .filter(source -> unreserved.matcher(source.code()).find())
+                        .map(Source::file)
+                        .toList());
+    }
+
     /** The released keys in {@code TopicKeys} name two internal topics in their descriptions for users. */
     @Test
     void onlyFeaturesNameTheirInternalTopics() {

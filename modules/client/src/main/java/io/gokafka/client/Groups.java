@@ -132,4 +132,9 @@ public final class Groups {
     public void delete(String group) {
         caller.ask(new DeleteGroup(group));
     }
+
+    /** Fails as {@link #alterSettings} would, and changes nothing. */
+    public void checkSettings(String group, List<AlterTopicConfig.Change> changes) {
+        var _ = caller.ask(new AlterGroupConfig(group, changes, false, true));
+    }
 }

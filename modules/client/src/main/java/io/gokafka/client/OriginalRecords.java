@@ -1,6 +1,7 @@
 package io.gokafka.client;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatches;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /** Reads single records by their offsets. Keeps the last batch, because dead letters often come from one batch. For one thread. */
 final class OriginalRecords {
@@ -27,14 +29,16 @@ final class OriginalRecords {
     private final Caller caller;
     private final Map<Place, Record> lastBatch = new HashMap<>();
     private final Set<String> deletedTopics = new HashSet<>();
+    private Optional<UUID> lastTopicId = Optional.empty();
 
     OriginalRecords(Caller caller) {
         this.caller = caller;
     }
 
     /** Empty only when the record is known to be gone. Throws when that cannot be found out. */
-    Optional<Record> read(TopicPartition partition, long offset) {
-        Place place = new Place(partition, offset);
+    Optional<Record> read(DeadLetter letter, long writtenAt) {
+        TopicPartition partition = letter.partition();
+        Place place = new Place(partition, letter.offset());
         if (!lastBatch.containsKey(place) && !deletedTopics.contains(partition.topic())) {
             lastBatch.clear();
             try {
@@ -47,7 +51,8 @@ final class OriginalRecords {
                 }
             }
         }
-        return Optional.ofNullable(lastBatch.get(place));
+        return Optional.ofNullable(lastBatch.get(place))
+                .filter(found -> letter.pointsTo(found, lastTopicId, writtenAt));
     }
 
     private List<Record> fetch(Place place) {
@@ -62,6 +67,7 @@ final class OriginalRecords {
                 Fetch.PartitionResult read = result.partitions().getFirst();
                 for (RecordBatch batch : RecordBatches.in(read.records().toBuffer())) {
                     batch.verify();
+                    lastTopicId = read.topicId();
                     return batch.isControl() ? List.of() : batch.records();
                 }
                 last = read.failure().orElse(last);

@@ -1,5 +1,6 @@
 package io.gokafka.client;
 
+import io.gokafka.api.request.RedriveProgress;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,7 +58,7 @@ public record Redrive(
 
     /** The consumer group that keeps the progress. The transactional id has the same name. */
     public String progressGroup() {
-        return group + ".redrive";
+        return RedriveProgress.groupOf(group);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.gokafka.client;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupType;

@@ -1,26 +1,31 @@
 package io.gokafka.client;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RedriveProgress;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.cluster.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 
 /** One {@link Redrive}. It ends where the dead-letter topic ended at its start, so a record that dies again is not sent in circles. For one use. */
 final class RedriveRun {
-    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+
     private static final int LETTERS_IN_A_TRANSACTION = 500;
     private static final int BYTES_IN_A_TRANSACTION = 16 << 20;
     private static final int NAMED_MISSING = 10;
@@ -31,12 +36,16 @@ final class RedriveRun {
     /** A new leader repeats only its predecessor's last letters, so duplicates stand close together. */
     private static final int REMEMBERED_LETTERS = 100_000;
 
+    /** A dead record. Letters without a topic id are told apart by a hash of their copies. */
+    private record Origin(TopicPartition partition, long offset, Optional<UUID> topicId, int copyHash) {}
+
     private final GokafkaClient client;
     private final Redrive redrive;
     private final OriginalRecords originals;
     private final RedriveCheck check;
-    private final SequencedSet<DeadLetter> seen = new LinkedHashSet<>();
+    private final SequencedSet<Origin> seen = new LinkedHashSet<>();
     private final List<String> firstMissing = new ArrayList<>();
+    private final Map<String, Integer> partitionCounts = new HashMap<>();
     private long sent;
     private long duplicates;
     private long missing;
@@ -68,23 +77,25 @@ final class RedriveRun {
 
     private String deadLetterTopic() {
         return client.groups().settings(redrive.group()).stream()
-                .filter(setting -> setting.name().equals(DEAD_LETTER_TOPIC))
+                .filter(setting -> setting.name().equals(DeadLetter.TOPIC_SETTING))
                 .flatMap(setting -> setting.value().stream())
                 .filter(topic -> !topic.isEmpty())
                 .findFirst()
                 .orElseThrow(() -> new RequestException(
                         ErrorCode.INVALID_REQUEST,
-                        "group '" + redrive.group() + "' has no setting " + DEAD_LETTER_TOPIC
+                        "group '" + redrive.group() + "' has no setting " + DeadLetter.TOPIC_SETTING
                                 + "; check the group's name, or name the dead-letter topic (--from)"));
     }
 
     private void commit(
-            TransactionalProducer producer, List<ProducerRecord> records, Map<TopicPartition, Long> progress) {
+            TransactionalProducer producer,
+            List<ProducerRecord> records,
+            Map<TopicPartition, CommittedOffset> progress) {
         try (Transaction transaction = producer.begin()) {
             for (ProducerRecord record : records) {
                 var _ = transaction.send(record); // the commit fails if a record does
             }
-            transaction.commitOffsets(redrive.progressGroup(), progress);
+            transaction.commitOffsetsWithMetadata(redrive.progressGroup(), progress);
             transaction.commit();
         } catch (TransactionAbortedException e) {
             if (records.size() == 1
@@ -96,19 +107,24 @@ final class RedriveRun {
         }
     }
 
-    private RequestException tooLarge(String target, Map<TopicPartition, Long> progress, RequestException cause) {
-        Map.Entry<TopicPartition, Long> next = progress.entrySet().iterator().next();
+    private RequestException tooLarge(
+            String target, Map<TopicPartition, CommittedOffset> progress, RequestException cause) {
+        Map.Entry<TopicPartition, CommittedOffset> next =
+                progress.entrySet().iterator().next();
         TopicPartition letters = next.getKey();
         return new RequestException(
                 ErrorCode.RECORD_TOO_LARGE,
-                "topic '" + target + "' refuses the record of the dead letter at offset " + (next.getValue() - 1)
+                "topic '" + target + "' refuses the record of the dead letter at offset "
+                        + (next.getValue().offset() - 1)
                         + " of " + letters + ": " + cause.failure().message() + ". Raise the topic's max.message.bytes,"
                         + " or pass over the letter: gokafka groups reset " + redrive.progressGroup()
                         + " --create --topic "
-                        + letters.topic() + " --partition " + letters.partition() + " --to " + next.getValue());
+                        + letters.topic() + " --partition " + letters.partition() + " --to "
+                        + next.getValue().offset());
     }
 
-    private void readAll(Metadata.Topic source, BiConsumer<List<ProducerRecord>, Map<TopicPartition, Long>> sink) {
+    private void readAll(
+            Metadata.Topic source, BiConsumer<List<ProducerRecord>, Map<TopicPartition, CommittedOffset>> sink) {
         Map<TopicPartition, CommittedOffset> progress = client.groups().offsets(redrive.progressGroup());
         List<TopicPartition> partitions = source.partitions().stream()
                 .map(partition -> new TopicPartition(source.name(), partition.partition()))
@@ -118,34 +134,40 @@ final class RedriveRun {
                 .toList();
         for (int i = 0; i < partitions.size(); i++) {
             TopicPartition partition = partitions.get(i);
-            long from = Math.max(
-                    progress.getOrDefault(partition, CommittedOffset.of(0)).offset(),
-                    client.topics().offset(partition, new ListOffsets.Query.Earliest()));
-            read(partition, from, ends.get(i), (records, next) -> sink.accept(records, Map.of(partition, next)));
+            RedriveProgress before = RedriveProgress.of(progress, partition)
+                    .upTo(client.topics().offset(partition, new ListOffsets.Query.Earliest()));
+            read(
+                    partition,
+                    before,
+                    ends.get(i),
+                    (records, next) -> sink.accept(
+                            records, Map.of(partition, before.upTo(next).toOffset())));
         }
     }
 
-    private void read(TopicPartition partition, long from, long end, BiConsumer<List<ProducerRecord>, Long> sink) {
+    private void read(
+            TopicPartition partition, RedriveProgress before, long end, BiConsumer<List<ProducerRecord>, Long> sink) {
         ConsumerConfig config =
                 ConsumerConfig.defaults().withAutoCommit(false).withMaxPollRecords(LETTERS_IN_A_TRANSACTION);
         try (Consumer consumer = client.consumer(config)) {
             consumer.assign(List.of(partition));
-            consumer.seek(partition, from);
+            consumer.seek(partition, before.offset());
             while (consumer.position(partition) < end) {
                 List<ConsumerRecord> letters = consumer.poll(Duration.ofSeconds(1)).stream()
                         .filter(letter -> letter.offset() < end)
                         .toList();
-                convert(letters, sink);
+                convert(letters, before, sink);
             }
         }
     }
 
     /** Passes on records, each time with the offset behind their letters. */
-    private void convert(List<ConsumerRecord> letters, BiConsumer<List<ProducerRecord>, Long> sink) {
+    private void convert(
+            List<ConsumerRecord> letters, RedriveProgress before, BiConsumer<List<ProducerRecord>, Long> sink) {
         List<ProducerRecord> records = new ArrayList<>();
         long bytes = 0;
         for (ConsumerRecord letter : letters) {
-            Optional<ProducerRecord> record = convert(letter.record());
+            Optional<ProducerRecord> record = convert(letter.record(), before.isDone(letter.offset()));
             long size = record.map(RedriveRun::bytesOf).orElse(0L);
             if (size > LARGE_RECORD && !records.isEmpty()) {
                 sink.accept(records, letter.offset());
@@ -169,31 +191,54 @@ final class RedriveRun {
         return RecordBatchBuilder.sizeOf(record.key(), record.value(), record.headers());
     }
 
-    private Optional<ProducerRecord> convert(Record record) {
+    private Optional<ProducerRecord> convert(Record record, boolean wasSent) {
         Optional<DeadLetter> own =
                 DeadLetter.of(record).filter(letter -> letter.group().equals(redrive.group()));
-        if (own.isEmpty() || isDuplicate(own.get())) {
+        if (own.isEmpty()) {
             return Optional.empty();
         }
         DeadLetter letter = own.get();
-        boolean hasCopy = record.value() != null || record.key() != null;
-        if (!hasCopy || redrive.target().isEmpty()) {
+        Optional<Record> copy = DeadLetter.copyIn(record);
+        Origin origin = new Origin(
+                letter.partition(),
+                letter.offset(),
+                letter.topicId(),
+                letter.topicId().isPresent()
+                        ? 0
+                        : 31 * Arrays.hashCode(record.key()) + Arrays.hashCode(record.value()));
+        if (isDuplicate(origin) || wasSent) {
+            return Optional.empty();
+        }
+        if (copy.isEmpty() || redrive.target().isEmpty()) {
             check.trust(letter);
         }
-        Optional<Record> content = hasCopy ? Optional.of(record) : originals.read(letter.partition(), letter.offset());
+        Optional<Record> content = copy.or(() -> originals.read(letter, record.timestamp()));
         if (content.isEmpty()) {
+            if (letter.topicId().isEmpty()) {
+                seen.remove(origin); // a later letter with this place may be of the present topic
+            }
             if (++missing <= NAMED_MISSING) {
                 firstMissing.add(letter.origin());
             }
-            return Optional.empty();
         }
-        ProducerRecord again = letter.resend(content.get(), redrive.target());
-        check.allow(again.topic());
-        return Optional.of(again);
+        return content.map(dead -> resend(letter, dead));
     }
 
-    private boolean isDuplicate(DeadLetter letter) {
-        if (!seen.add(letter)) {
+    private ProducerRecord resend(DeadLetter letter, Record dead) {
+        String topic = redrive.target().orElse(letter.partition().topic());
+        check.allow(topic);
+        ProducerRecord record =
+                ProducerRecord.of(topic, dead.key(), dead.value()).withHeaders(letter.headersForResend(dead));
+        // A topic that was created again may have fewer partitions.
+        int partitions = partitionCounts.computeIfAbsent(
+                topic, _ -> client.topics().describe(topic).partitions().size());
+        return redrive.target().isEmpty()
+                ? record.withPartition(letter.partition().partition() % partitions)
+                : record;
+    }
+
+    private boolean isDuplicate(Origin origin) {
+        if (!seen.add(origin)) {
             duplicates++;
             return true;
         }

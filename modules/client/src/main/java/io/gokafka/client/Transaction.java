@@ -1,6 +1,7 @@
 package io.gokafka.client;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommittedOffset;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -37,6 +38,11 @@ public interface Transaction extends AutoCloseable {
      * @throws OperationTimeoutException when the group's coordinator could not be reached: the transaction cannot be committed any more
      */
     void commitOffsets(String group, Map<TopicPartition, Long> offsets);
+
+    /** The same for offsets with metadata. The client's transactions support this; the default throws {@link UnsupportedOperationException}. */
+    default void commitOffsetsWithMetadata(String group, Map<TopicPartition, CommittedOffset> offsets) {
+        throw new UnsupportedOperationException("this transaction commits offsets only without metadata");
+    }
 
     /**
      * Waits until all records are written, and has the transaction take effect; durable when it returns. Readers of committed records get them

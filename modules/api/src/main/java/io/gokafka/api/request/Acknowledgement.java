@@ -8,8 +8,15 @@ import java.util.List;
  * @param firstOffset the first offset
  * @param lastOffset the last offset, inclusive
  * @param types one type for all offsets, or one type for each offset
+ * @param unseen gives back records that have not reached the program: they are available at once, and their delivery does not count. There
+ *     are no types then, so brokers of earlier versions refuse the acknowledgement with {@code INVALID_REQUEST}
  */
-public record Acknowledgement(long firstOffset, long lastOffset, List<AcknowledgeType> types) {
+public record Acknowledgement(long firstOffset, long lastOffset, List<AcknowledgeType> types, boolean unseen) {
+    /** Of records that the program has seen. */
+    public Acknowledgement(long firstOffset, long lastOffset, List<AcknowledgeType> types) {
+        this(firstOffset, lastOffset, types, false);
+    }
+
     public Acknowledgement {
         types = List.copyOf(types);
     }

@@ -82,6 +82,11 @@ public record Fetch(
         }
 
         @Override
+        public List<LogSlice> slices() {
+            return partitions.stream().map(PartitionResult::records).toList();
+        }
+
+        @Override
         public void close() {
             partitions.forEach(p -> p.records().close());
         }

@@ -30,8 +30,23 @@ public record MeasureQueues(List<Queue> queues) implements Request<MeasureQueues
      * @param readableEnd the offset up to which the group may read
      * @param inFlight see {@link QueueFigures#inFlight}
      * @param oldestTimestamp see {@link QueueFigures#oldestTimestamp}
+     * @param delayed see {@link QueueFigures#delayed}
+     * @param dropped see {@link QueueFigures#dropped}; -1 also when the leader has not loaded the queue
+     * @param expired see {@link QueueFigures#expired}; -1 also when the leader has not loaded the queue
      */
-    public record Measure(long logStartOffset, long readableEnd, long inFlight, long oldestTimestamp) {}
+    public record Measure(
+            long logStartOffset,
+            long readableEnd,
+            long inFlight,
+            long oldestTimestamp,
+            long delayed,
+            long dropped,
+            long expired) {
+        /** With unknown numbers of delayed, dropped and expired records. */
+        public Measure(long logStartOffset, long readableEnd, long inFlight, long oldestTimestamp) {
+            this(logStartOffset, readableEnd, inFlight, oldestTimestamp, -1, -1, -1);
+        }
+    }
 
     /**
      * The figures.

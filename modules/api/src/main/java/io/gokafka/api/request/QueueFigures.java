@@ -15,6 +15,9 @@ package io.gokafka.api.request;
  * @param deadPending the dead records that wait to be written to the dead-letter topic
  * @param oldestTimestamp of the first record that is not finished, plus the topic's delay, in milliseconds since 1970;
  *     -1 also when all are finished
+ * @param delayed the offsets that the topic's delay holds back; they are not part of the lag
+ * @param dropped the dead records that have no dead letter, and will get none
+ * @param expired the offsets that retention, compaction or an operator has deleted before they were finished
  */
 public record QueueFigures(
         String group,
@@ -27,7 +30,40 @@ public record QueueFigures(
         long retried,
         long dead,
         long deadPending,
-        long oldestTimestamp) {
+        long oldestTimestamp,
+        long delayed,
+        long dropped,
+        long expired) {
+    /** With unknown numbers of delayed, dropped and expired records. */
+    public QueueFigures(
+            String group,
+            String topic,
+            int partition,
+            long startOffset,
+            long term,
+            long lag,
+            long inFlight,
+            long retried,
+            long dead,
+            long deadPending,
+            long oldestTimestamp) {
+        this(
+                group,
+                topic,
+                partition,
+                startOffset,
+                term,
+                lag,
+                inFlight,
+                retried,
+                dead,
+                deadPending,
+                oldestTimestamp,
+                -1,
+                -1,
+                -1);
+    }
+
     /** The offsets that wait for a delivery, or -1. */
     public long waiting() {
         return lag < 0 ? -1 : Math.max(0, lag - Math.max(0, inFlight) - Math.max(0, deadPending));

@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
  * @param dead how many records were rejected or have used up their deliveries
  * @param deadPending the dead records that wait to be written to the dead-letter topic
  * @param oldestAgeSeconds the age of the oldest record that is not finished; 0 when all are finished
+ * @param delayed see {@link QueueFigures#delayed}
+ * @param dropped see {@link QueueFigures#dropped}
+ * @param expired see {@link QueueFigures#expired}
  */
 public record QueueSummary(
         String group,
@@ -25,7 +28,31 @@ public record QueueSummary(
         OptionalLong retried,
         OptionalLong dead,
         OptionalLong deadPending,
-        OptionalLong oldestAgeSeconds) {
+        OptionalLong oldestAgeSeconds,
+        OptionalLong delayed,
+        OptionalLong dropped,
+        OptionalLong expired) {
+    /** With unknown numbers of delayed, dropped and expired records. */
+    public QueueSummary(
+            String group,
+            OptionalLong waiting,
+            OptionalLong inFlight,
+            OptionalLong retried,
+            OptionalLong dead,
+            OptionalLong deadPending,
+            OptionalLong oldestAgeSeconds) {
+        this(
+                group,
+                waiting,
+                inFlight,
+                retried,
+                dead,
+                deadPending,
+                oldestAgeSeconds,
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty());
+    }
 
     /**
      * Sums up partitions of one group.
@@ -45,7 +72,10 @@ public record QueueSummary(
                 sum(partitions, QueueFigures::retried),
                 sum(partitions, QueueFigures::dead),
                 sum(partitions, QueueFigures::deadPending),
-                waiting.isPresent() ? OptionalLong.of((now - oldest) / 1000) : OptionalLong.empty());
+                waiting.isPresent() ? OptionalLong.of((now - oldest) / 1000) : OptionalLong.empty(),
+                sum(partitions, QueueFigures::delayed),
+                sum(partitions, QueueFigures::dropped),
+                sum(partitions, QueueFigures::expired));
     }
 
     /** Sums up each group, in the order of the groups' names. */

@@ -1,5 +1,8 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.storage.LogSlice;
+import java.util.List;
+
 /** The answer to a {@link Request}. */
 public sealed interface Response
         permits AlterAcls.Result,
@@ -109,4 +112,14 @@ public sealed interface Response
                 SyncGroup.Result,
                 VerifyCopy.Result,
                 WriteMarkers.Result,
-                WriteShareStates.Result {}
+                WriteShareStates.Result {
+    /** The record batches of the answer. Only the answers of fetches have any. */
+    default List<LogSlice> slices() {
+        return List.of();
+    }
+
+    /** Closes the {@link #slices}. Whoever has the answer last calls this method, whether the answer was sent or not. */
+    default void closeSlices() {
+        slices().forEach(LogSlice::close);
+    }
+}

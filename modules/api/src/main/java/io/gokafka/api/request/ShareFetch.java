@@ -77,6 +77,11 @@ public record ShareFetch(
         public Result {
             partitions = List.copyOf(partitions);
         }
+
+        @Override
+        public List<LogSlice> slices() {
+            return partitions.stream().map(PartitionResult::records).toList();
+        }
     }
 
     /**
@@ -85,7 +90,8 @@ public record ShareFetch(
      * @param partition the partition
      * @param failure why nothing was fetched, if so
      * @param acknowledgeFailure why the acknowledgements failed, if so; see {@link ShareAcknowledge.PartitionResult}
-     * @param records whole batches, in memory. They may have records that were not acquired: the member skips those
+     * @param records whole batches. They may have records that were not acquired: the member skips those. A transport closes the slice. If
+     *     none of its bytes was read by then, the records are available again, and the delivery does not count
      * @param acquired the offsets that the member holds now, in ascending order. The member acknowledges an offset without a record as {@link
      *     AcknowledgeType#GAP}
      */

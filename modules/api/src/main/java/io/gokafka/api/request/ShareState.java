@@ -12,8 +12,24 @@ import java.util.UUID;
  * @param ranges the unfinished offsets before {@code endOffset}, in ascending order
  * @param retried see {@link QueueFigures#retried}
  * @param dead see {@link QueueFigures#dead}
+ * @param dropped see {@link QueueFigures#dropped}
+ * @param expired see {@link QueueFigures#expired}
  */
-public record ShareState(Key key, long epoch, long term, long endOffset, List<Range> ranges, long retried, long dead) {
+public record ShareState(
+        Key key,
+        long epoch,
+        long term,
+        long endOffset,
+        List<Range> ranges,
+        long retried,
+        long dead,
+        long dropped,
+        long expired) {
+    /** Without dropped or expired records. */
+    public ShareState(Key key, long epoch, long term, long endOffset, List<Range> ranges, long retried, long dead) {
+        this(key, epoch, term, endOffset, ranges, retried, dead, 0, 0);
+    }
+
     public ShareState {
         ranges = List.copyOf(ranges);
     }

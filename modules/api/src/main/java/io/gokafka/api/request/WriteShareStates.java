@@ -25,7 +25,20 @@ public record WriteShareStates(List<Write> writes) implements Request<WriteShare
      * @param ranges without any, the write only checks the epoch and the term
      */
     public record Write(
-            ShareState.Key key, long epoch, long term, List<ShareState.Range> ranges, long retried, long dead) {
+            ShareState.Key key,
+            long epoch,
+            long term,
+            List<ShareState.Range> ranges,
+            long retried,
+            long dead,
+            long dropped,
+            long expired) {
+        /** Without dropped or expired records. */
+        public Write(
+                ShareState.Key key, long epoch, long term, List<ShareState.Range> ranges, long retried, long dead) {
+            this(key, epoch, term, ranges, retried, dead, 0, 0);
+        }
+
         public Write {
             ranges = List.copyOf(ranges);
         }

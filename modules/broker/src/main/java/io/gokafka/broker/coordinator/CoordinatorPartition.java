@@ -3,8 +3,9 @@ package io.gokafka.broker.coordinator;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.consensus.Role;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.storage.LogConfig;
@@ -12,8 +13,10 @@ import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.LoadedBatches;
 import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.partition.StoredBatches;
 import io.gokafka.broker.state.ReplayLog;
 import io.gokafka.broker.state.ReplicatedState;
 import io.gokafka.broker.state.StateMachine;
@@ -33,6 +36,11 @@ import java.util.concurrent.CompletableFuture;
 public final class CoordinatorPartition<C extends Coordinator> implements HostedPartition {
     /** A fetch from this partition is built in memory. */
     private static final int MAX_FETCH_BYTES = 256 << 10;
+
+    private static final MemoryBudget READS =
+            MemoryAccount.HEAP.pooled("internal-topics", MemoryAccount.HEAP.partOfHeap(128));
+    private static final MemoryBudget ANSWERS =
+            MemoryAccount.HEAP.pooled("internal-topics", MemoryAccount.HEAP.partOfHeap(32));
 
     private final TopicPartition name;
     private final Replica replica;
@@ -92,14 +100,21 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
 
     @Override
     public LogSlice fetch(long offset, int maxBytes, Isolation isolation) {
-        List<RecordBatch> batches = new ArrayList<>();
-        try (LogSlice stored = reader.read(offset, Math.min(maxBytes, MAX_FETCH_BYTES), isolation)) {
-            RecordBatches.in(stored.toBuffer()).forEach(batch -> batches.add(coordinator.forConsumers(batch)));
+        // One fetch holds the answers of many partitions, so it must not wait for their memory. The consumer asks
+        // again.
+        long room = Math.min(MAX_FETCH_BYTES, ANSWERS.available() / 4);
+        if (room <= 0) {
+            return LogSlice.EMPTY;
         }
-        ByteBuffer all = ByteBuffer.allocate(
-                batches.stream().mapToInt(RecordBatch::sizeInBytes).sum());
-        batches.forEach(batch -> all.put(batch.buffer()));
-        return LogSlice.of(all.flip());
+        try (StoredBatches stored = reader.find(offset, (int) Math.min(maxBytes, room), isolation);
+                LoadedBatches loaded = stored.load(READS)) {
+            List<RecordBatch> batches = new ArrayList<>();
+            loaded.batches().forEach(batch -> batches.add(coordinator.forConsumers(batch)));
+            ByteBuffer all = ByteBuffer.allocate(
+                    batches.stream().mapToInt(RecordBatch::sizeInBytes).sum());
+            batches.forEach(batch -> all.put(batch.buffer()));
+            return new ReservedSlice(LogSlice.of(all.flip()), ANSWERS.reserveAnyway(all.capacity()));
+        }
     }
 
     /** The coordinator, whether the replica leads or not. */

@@ -1,6 +1,8 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.config.BrokerConfig.CheckIntervals;
 import io.gokafka.broker.partition.HostedPartition;
@@ -32,7 +34,7 @@ public final class CompactionSchedule implements AutoCloseable {
     private final HostedPartitions hosted;
     private final CompactionLook look;
     private final Duration interval;
-    private final long keyBytes;
+    private final MemoryBudget keys;
     private final ReentrantLock passing = new ReentrantLock();
     private final Worker worker;
     private List<Partition> stirred = List.of();
@@ -50,7 +52,7 @@ public final class CompactionSchedule implements AutoCloseable {
         this.hosted = hosted;
         this.look = new CompactionLook(hosted);
         this.interval = shorter(intervals.compaction(), intervals.retention());
-        this.keyBytes = keyBytes;
+        this.keys = MemoryAccount.HEAP.separate("compaction", keyBytes);
         this.worker = Worker.of("compaction", shorter(interval, SOON), this::pass);
         worker.begin();
     }
@@ -112,8 +114,8 @@ public final class CompactionSchedule implements AutoCloseable {
 
     /** What fails, or waits for space on the disk, is tried again in the next pass: nothing is lost. */
     private boolean compact(Partition partition) {
-        try {
-            return partition.compact(keyBytes, () -> closed);
+        try (var _ = keys.reserveAnyway(keys.limit())) {
+            return partition.compact(keys.limit(), () -> closed);
         } catch (ConsensusException | StorageException e) {
             LOG.log(
                     Level.WARNING,

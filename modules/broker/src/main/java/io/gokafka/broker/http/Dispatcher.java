@@ -1,5 +1,6 @@
 package io.gokafka.broker.http;
 
+import io.gokafka.api.memory.MemoryAccount;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -11,8 +12,10 @@ import org.eclipse.jetty.util.Callback;
 /** Takes requests from Jetty. A health probe is answered on Jetty's threads; any other request gets a virtual thread. */
 final class Dispatcher extends Handler.Abstract {
     private final HttpHandler handler;
-    private final UserShares bodies = new UserShares(HttpLimits.BODIES_BYTES);
-    private final UserShares answers = new UserShares(HttpLimits.ANSWERS_BYTES);
+    private final UserShares bodies =
+            new UserShares(MemoryAccount.HEAP.pooled("http-requests", HttpLimits.BODIES_BYTES));
+    private final UserShares answers =
+            new UserShares(MemoryAccount.HEAP.pooled("http-answers", HttpLimits.ANSWERS_BYTES));
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("http-request-", 0).factory());
 

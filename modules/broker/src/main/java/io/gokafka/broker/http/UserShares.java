@@ -1,5 +1,6 @@
 package io.gokafka.broker.http;
 
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.security.Session;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,11 +27,19 @@ public final class UserShares {
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Condition freed = lock.newCondition();
     private final Map<String, Long> byUser = new HashMap<>();
+    private final Optional<MemoryBudget> memory;
     private long taken;
 
     /** Makes one of which nothing is taken. */
     public UserShares(long total) {
         this.total = total;
+        this.memory = Optional.empty();
+    }
+
+    /** Shares the bytes of a budget, by {@link #takeAtOnce}. */
+    UserShares(MemoryBudget memory) {
+        this.total = memory.limit();
+        this.memory = Optional.of(memory);
     }
 
     /** Takes an amount, or the total if that is less. Empty when there is no room. */
@@ -43,10 +52,12 @@ public final class UserShares {
         try {
             long held = byUser.getOrDefault(user, 0L);
             boolean isWithinHalf = held == 0 || held + amount <= total / 2 || user.equals(Session.ANONYMOUS.user());
-            if (taken + amount > total || !isWithinHalf) {
+            long room = taken == 0 ? total : memory.map(MemoryBudget::available).orElse(total - taken);
+            if (amount > room || !isWithinHalf) {
                 return Optional.empty();
             }
             taken += amount;
+            memory.ifPresent(budget -> budget.add(amount));
             byUser.put(user, held + amount);
             return Optional.of(() -> giveBack(user, amount));
         } finally {
@@ -74,6 +85,7 @@ public final class UserShares {
         lock.lock();
         try {
             taken -= amount;
+            memory.ifPresent(budget -> budget.giveBack(amount));
             byUser.computeIfPresent(user, (_, held) -> held == amount ? null : held - amount);
             freed.signalAll();
         } finally {

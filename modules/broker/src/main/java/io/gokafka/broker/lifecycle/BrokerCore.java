@@ -256,7 +256,8 @@ final class BrokerCore implements AutoCloseable {
                 installed.find(SchemaCheck.class).orElse(SchemaCheck.NONE));
         PartitionFactory factory = new PartitionFactory(
                 storage,
-                topic -> defaults.with(metadata.image().configsOf(topic, config.id())),
+                topic -> defaults.with(metadata.image().configsOf(topic, config.id()))
+                        .with(topic.loweredDelay()),
                 services,
                 kernel.internalTopics(),
                 kernel.reports());

@@ -8,6 +8,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.dynamic.BrokerConfigs;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.LoweredDelay;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -136,7 +137,12 @@ public record ClusterImage(
      * @param definition what it is now, as if it had just been created so
      * @param placements for each partition where it is
      */
-    public record Topic(ClusterRecord.TopicCreated definition, List<Placement> placements) {
+    public record Topic(ClusterRecord.TopicCreated definition, List<Placement> placements, LoweredDelay loweredDelay) {
+        /** Of a topic whose delay was never lowered. */
+        public Topic(ClusterRecord.TopicCreated definition, List<Placement> placements) {
+            this(definition, placements, LoweredDelay.NEVER);
+        }
+
         public Topic {
             placements = List.copyOf(placements);
         }

@@ -307,7 +307,7 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link ConfigDecisions#alter}. */
     public CompletableFuture<AlterTopicConfig.Result> alterConfig(AlterTopicConfig request) {
-        return decide(state -> ConfigDecisions.alter(state, request));
+        return decide(state -> ConfigDecisions.alter(state, request, clock.millis()));
     }
 
     /** See {@link GroupConfigDecisions#alter}. */

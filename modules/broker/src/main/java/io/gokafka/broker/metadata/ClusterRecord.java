@@ -9,6 +9,7 @@ import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.LoweredDelay;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -257,4 +258,7 @@ public sealed interface ClusterRecord {
             return new CopySet(topic, name, link, sourceTopic, next, resumes, acceptedGaps, outcome);
         }
     }
+
+    /** Comes before the {@link TopicConfigured} that lowers a topic's delay. */
+    record DelayLowered(UUID topic, LoweredDelay delay) implements ClusterRecord {}
 }

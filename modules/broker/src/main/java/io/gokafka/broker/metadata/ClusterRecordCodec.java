@@ -19,6 +19,7 @@ import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.metadata.ClusterRecord.TopicDeleted;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
+import io.gokafka.broker.topic.LoweredDelay;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -99,6 +100,12 @@ final class ClusterRecordCodec {
                 writeConfigs(out, r.configs());
                 yield RecordKind.TOPIC_CONFIGURED;
             }
+            case ClusterRecord.DelayLowered r -> {
+                writeUuid(out, r.topic());
+                out.writeLong(r.delay().fromMillis());
+                out.writeLong(r.delay().at());
+                yield RecordKind.DELAY_LOWERED;
+            }
             case TopicDeleted r -> {
                 writeUuid(out, r.id());
                 yield RecordKind.TOPIC_DELETED;
@@ -170,6 +177,8 @@ final class ClusterRecordCodec {
             case TOPIC_CREATED -> readTopic(in);
             case PARTITIONS_ADDED -> new PartitionsAdded(readUuid(in), in.readInt(), readVoters(in));
             case TOPIC_CONFIGURED -> new TopicConfigured(readUuid(in), readConfigs(in));
+            case DELAY_LOWERED ->
+                new ClusterRecord.DelayLowered(readUuid(in), new LoweredDelay(in.readLong(), in.readLong()));
             case TOPIC_DELETED -> new TopicDeleted(readUuid(in));
             case REPLICAS_ASSIGNED -> new ReplicasAssigned(readUuid(in), in.readInt(), readIds(in));
             case REPLICAS_MOVED ->

@@ -148,6 +148,7 @@ public final class ClusterState implements ReplicatedState {
             }
             case PartitionsAdded r -> change(r.topic(), topic -> TopicChanges.add(topic, r));
             case TopicConfigured r -> change(r.topic(), topic -> TopicChanges.configure(topic, r));
+            case ClusterRecord.DelayLowered r -> change(r.topic(), topic -> TopicChanges.lowerDelay(topic, r));
             case TopicDeleted r -> deleteTopic(r.id());
             case ReplicasAssigned r -> change(r.topic(), topic -> TopicChanges.assign(topic, r));
             case ReplicasMoved r -> change(r.topic(), topic -> TopicChanges.move(topic, r));

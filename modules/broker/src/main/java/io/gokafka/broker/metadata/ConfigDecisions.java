@@ -3,13 +3,13 @@ package io.gokafka.broker.metadata;
 import static io.gokafka.broker.metadata.ClusterDecisions.decision;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.dynamic.BrokerConfigs;
 import io.gokafka.broker.dynamic.DynamicSettings;
-import io.gokafka.broker.metadata.ClusterRecord.TopicConfigured;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.SchemaSettings;
@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 final class ConfigDecisions {
     private ConfigDecisions() {}
 
-    /** Changes settings of a topic. */
-    static Decision<AlterTopicConfig.Result> alter(ClusterState state, AlterTopicConfig request) {
+    /** Changes settings of a topic; {@code now} is in milliseconds since 1970. */
+    static Decision<AlterTopicConfig.Result> alter(ClusterState state, AlterTopicConfig request, long now) {
         ClusterImage.Topic topic = TopicDecisions.changeable(state.view(), request.topic());
         checkNamedOnce(request.changes());
         Map<String, String> configs = new TreeMap<>(request.replace() ? Map.of() : topic.configs());
@@ -54,10 +54,9 @@ final class ConfigDecisions {
                 .filter(name -> TopicSetting.isFollowedByLinks(name)
                         && !Objects.equals(configs.get(name), topic.configs().get(name)))
                 .forEach(name -> CopyDecisions.refuseChange(state.view(), topic.name(), "the setting " + name));
+        List<ClusterRecord> records = DelayRules.configure(topic, configs, state.level(), now);
         boolean unchanged = request.validateOnly() || configs.equals(topic.configs());
-        return decision(
-                unchanged ? List.of() : List.of(new TopicConfigured(topic.id(), configs)),
-                new AlterTopicConfig.Result());
+        return decision(unchanged ? List.of() : records, new AlterTopicConfig.Result());
     }
 
     /** Refuses the settings of a topic that are wrong, or that a broker of the cluster may not know. */
@@ -81,7 +80,16 @@ final class ConfigDecisions {
     /** Refuses a topic's settings that contradict the defaults of any broker. */
     static void checkWithDefaults(Map<String, String> configs, BrokerConfigs defaults) {
         for (Optional<BrokerId> owner : defaults.owners()) {
-            var _ = TopicConfig.of(defaults.under(configs, owner), DynamicSettings.USUAL_TOPIC);
+            TopicConfig config = TopicConfig.of(defaults.under(configs, owner), DynamicSettings.USUAL_TOPIC);
+            if (config.cleanup().compacts()
+                    && config.schemas().isAnyOn()
+                    && Boolean.parseBoolean(
+                            configs.getOrDefault(DeadLetter.TOPIC_SWITCH, "").strip())) {
+                throw new RequestException(
+                        ErrorCode.INVALID_CONFIG,
+                        "no dead letter fits a topic that is compacted and demands schema ids: set cleanup.policy=delete, switch the validation off, or remove "
+                                + DeadLetter.TOPIC_SWITCH);
+            }
         }
     }
 

@@ -1,10 +1,14 @@
 package io.gokafka.broker.metadata;
 
+import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.LoweredDelay;
+import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
+import java.util.List;
 import java.util.Map;
 
-/** Keeps the delay of a topic out of the metadata while a broker may ignore it, and deliver records early. Pure. */
+/** Keeps a change of a topic's delay from delivering records early, and from deleting records that nobody could read. Pure. */
 public final class DelayRules {
     private DelayRules() {}
 
@@ -13,5 +17,38 @@ public final class DelayRules {
         if (configs.containsKey(TopicSetting.DELIVERY_DELAY)) {
             level.require(FeatureLevel.QUEUES, "topics with " + TopicSetting.DELIVERY_DELAY);
         }
+    }
+
+    /**
+     * The records that give a topic new settings. Before feature level 12, a lower delay is refused if retention could delete the released records at once.
+     *
+     * @param now milliseconds since 1970
+     */
+    public static List<ClusterRecord> configure(
+            ClusterImage.Topic topic, Map<String, String> configs, FeatureLevel level, long now) {
+        ClusterRecord configured = new ClusterRecord.TopicConfigured(topic.id(), configs);
+        long before = delayOf(topic.configs());
+        if (delayOf(configs) >= before
+                || (!level.includes(FeatureLevel.BROKER_CONFIGS)
+                        && outlasts(DynamicSettings.USUAL_TOPIC.with(configs).retention(), before))) {
+            return List.of(configured);
+        }
+        level.require(
+                FeatureLevel.BROKER_CONFIGS,
+                "lower delays for topics with retention.bytes, or with a retention.ms below twice the delay,");
+        return List.of(new ClusterRecord.DelayLowered(topic.id(), new LoweredDelay(before, now)), configured);
+    }
+
+    private static long delayOf(Map<String, String> configs) {
+        String delay = configs.getOrDefault(TopicSetting.DELIVERY_DELAY, "0");
+        return DynamicSettings.USUAL_TOPIC
+                .with(Map.of(TopicSetting.DELIVERY_DELAY, delay))
+                .timestamps()
+                .deliveryDelayMillis();
+    }
+
+    private static boolean outlasts(TopicConfig.Retention retention, long delay) {
+        return retention.maxBytes() == TopicConfig.Retention.FOREVER
+                && (retention.maxAgeMillis() == TopicConfig.Retention.FOREVER || retention.maxAgeMillis() >= 2 * delay);
     }
 }

@@ -43,6 +43,7 @@ final class GroupConfigDecisions {
                 case APPEND, SUBTRACT -> throw ConfigDecisions.noList(change.name());
             }
         }
+        rules.removeOrphans(configs);
         rules.check(configs);
         if (before.isEmpty() && !configs.isEmpty()) {
             checkRoom(all, group);

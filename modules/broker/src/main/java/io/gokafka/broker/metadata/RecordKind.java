@@ -36,6 +36,7 @@ enum RecordKind {
     LINK_DELETED(33, 1, FeatureLevel.LINKS),
     COPY_SET(34, 1, FeatureLevel.LINKS),
     BROKER_CONFIGURED(35, 1, FeatureLevel.BROKER_CONFIGS),
+    DELAY_LOWERED(36, 1, FeatureLevel.BROKER_CONFIGS),
     USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
     QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
 

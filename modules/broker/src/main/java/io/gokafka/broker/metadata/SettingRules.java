@@ -10,4 +10,7 @@ public interface SettingRules {
 
     /** Throws {@link RequestException} with {@code INVALID_CONFIG} when a value is not allowed, alone or beside the other values. */
     void check(Map<String, String> settings);
+
+    /** Removes the settings that have no meaning without others. */
+    default void removeOrphans(Map<String, String> settings) {}
 }

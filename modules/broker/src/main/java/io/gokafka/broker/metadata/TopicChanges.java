@@ -8,6 +8,7 @@ import io.gokafka.broker.metadata.ClusterRecord.ReplicasAssigned;
 import io.gokafka.broker.metadata.ClusterRecord.ReplicasMoved;
 import io.gokafka.broker.metadata.ClusterRecord.TopicConfigured;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
+import io.gokafka.broker.topic.LoweredDelay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -26,14 +27,19 @@ final class TopicChanges {
         }
         TopicCreated definition =
                 new TopicCreated(old.name(), old.id(), old.replicationFactor(), old.configs(), voters);
-        return new Topic(definition, placements);
+        return new Topic(definition, placements, topic.loweredDelay());
     }
 
     static Topic configure(Topic topic, TopicConfigured change) {
         TopicCreated old = topic.definition();
         TopicCreated definition =
                 new TopicCreated(old.name(), old.id(), old.replicationFactor(), change.configs(), old.initialVoters());
-        return new Topic(definition, topic.placements());
+        return new Topic(definition, topic.placements(), topic.loweredDelay());
+    }
+
+    static Topic lowerDelay(Topic topic, ClusterRecord.DelayLowered change) {
+        return new Topic(
+                topic.definition(), topic.placements(), topic.loweredDelay().then(change.delay()));
     }
 
     static Topic assign(Topic topic, ReplicasAssigned change) {
@@ -52,13 +58,16 @@ final class TopicChanges {
         }
         List<Placement> placements = new ArrayList<>(topic.placements());
         placements.set(partition, operation.apply(placements.get(partition)));
-        return new Topic(topic.definition(), placements);
+        return new Topic(topic.definition(), placements, topic.loweredDelay());
     }
 
     /** The records that lead to a topic. */
     static List<ClusterRecord> of(Topic topic) {
         List<ClusterRecord> records = new ArrayList<>();
         records.add(topic.definition());
+        if (!topic.loweredDelay().equals(LoweredDelay.NEVER)) {
+            records.add(new ClusterRecord.DelayLowered(topic.id(), topic.loweredDelay()));
+        }
         Topic created = new Topic(topic.definition());
         for (int p = 0; p < topic.partitionCount(); p++) {
             Placement now = topic.placements().get(p);

@@ -90,9 +90,9 @@ final class Compaction {
         long now = services.clock().millis();
         Optional<CompactionMark> usual = lastIndexBelow(marked) > compacted()
                 ? Optional.empty()
-                : CompactionPolicy.next(view(marked), history, config.effectiveCompaction(), producersKept, now);
+                : CompactionPolicy.next(view(marked), history, config.effectiveCompaction(now), producersKept, now);
         return usual.isEmpty() && tracker.budget().isShortOfRoomForAborted()
-                ? CompactionPolicy.urgent(view(marked), history, config.effectiveCompaction(), producersKept, now)
+                ? CompactionPolicy.urgent(view(marked), history, config.effectiveCompaction(now), producersKept, now)
                 : usual;
     }
 

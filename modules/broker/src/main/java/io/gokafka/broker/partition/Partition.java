@@ -185,7 +185,7 @@ public final class Partition implements HostedPartition {
         TopicConfig topic = config;
         long due = dueOffset(); // on followers too, so that a new leader knows which records were due already
         if (topic.cleanup().deletes() && !copy.isReadOnly()) { // a copy starts where its source starts
-            deletion.enforce(topic.effectiveRetention(), due);
+            deletion.enforce(topic, due);
         }
         compaction.decide(topic);
         compaction.shedAborted(() -> config.effectiveLog());

@@ -98,20 +98,27 @@ public final class PartitionReader {
      *     proven that it leads; {@code NO_LEADER} when they are damaged: this replica has stopped then, and another one will lead; and
      *     when a leader cannot prove it
      */
-    public LogSlice read(long offset, int maxBytes) {
+    LogSlice read(long offset, int maxBytes) {
         return read(offset, maxBytes, Isolation.READ_UNCOMMITTED);
     }
 
     /** The same up to the {@link #end} of an isolation. */
-    public LogSlice read(long offset, int maxBytes, Isolation isolation) {
+    LogSlice read(long offset, int maxBytes, Isolation isolation) {
         checkRange(offset);
         return readBelow(end(isolation), offset, maxBytes, isolation);
     }
 
+    /** The same for a caller that looks at the batches. {@link HostedPartition#fetch} is for batches that only pass through to a consumer. */
+    public StoredBatches find(long offset, int maxBytes, Isolation isolation) {
+        LogSlice slice = read(offset, maxBytes, isolation);
+        return new StoredBatches(
+                slice, () -> isolation == Isolation.READ_COMMITTED ? aborted(offset, slice) : List.of());
+    }
+
     /** The same up to the high watermark, whatever the topic's delay. The result is not for consumers. */
-    public LogSlice readIgnoringDelay(long offset, int maxBytes) {
+    public StoredBatches findIgnoringDelay(long offset, int maxBytes) {
         checkRange(offset);
-        return readBelow(highWatermark(), offset, maxBytes, Isolation.READ_UNCOMMITTED);
+        return new StoredBatches(readBelow(highWatermark(), offset, maxBytes, Isolation.READ_UNCOMMITTED), List::of);
     }
 
     private LogSlice readBelow(long limit, long offset, int maxBytes, Isolation isolation) {

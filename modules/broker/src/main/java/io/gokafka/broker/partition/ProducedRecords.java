@@ -1,5 +1,6 @@
 package io.gokafka.broker.partition;
 
+import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecords;
@@ -31,7 +32,7 @@ record ProducedRecords(String topic, RecordBatch batch) {
     private static final CpuThreads SLOW = new CpuThreads("batches with a high compression level", 1, 4096);
 
     private static int partOfHeap(int parts) {
-        return Math.clamp(Runtime.getRuntime().maxMemory() / parts, Unfolding.SMALL_BYTES, Unfolding.MAX_BYTES);
+        return Math.clamp(MemoryAccount.HEAP.partOfHeap(parts), Unfolding.SMALL_BYTES, Unfolding.MAX_BYTES);
     }
 
     <T> T check(Function<RawRecords, T> check) {
@@ -47,7 +48,7 @@ record ProducedRecords(String topic, RecordBatch batch) {
             throw new InvalidBatchException.TooLarge(MAX_REWRITTEN_BYTES);
         }
         if (isSlow) {
-            return SLOW.call(source(), () -> work.apply(RawRecords.of(batch, MAX_REWRITTEN_BYTES)));
+            return SLOW.call(source(), () -> Unfolding.counted(RawRecords.of(batch, MAX_REWRITTEN_BYTES), work));
         }
         return here(QUICK_BYTES, work).orElseGet(() -> onThreads(MAX_REWRITTEN_BYTES, work));
     }
@@ -58,7 +59,7 @@ record ProducedRecords(String topic, RecordBatch batch) {
         // Does not hold the records, so that a thread that has yielded takes no memory.
         record Done<R>(R result, int bytes) {}
         Optional<Done<T>> done = Unfolding.within(batch, maxBytes)
-                .map(records -> new Done<>(work.apply(records), records.sizeInBytes()));
+                .map(records -> new Done<>(Unfolding.counted(records, work), records.sizeInBytes()));
         if (done.isPresent() && done.get().bytes() > maxBytes / 8) {
             Thread.yield();
         }
@@ -66,8 +67,11 @@ record ProducedRecords(String topic, RecordBatch batch) {
     }
 
     private <T> T onThreads(int maxBytes, Function<RawRecords, T> work) {
-        return MEDIUM.call(source(), () -> Unfolding.within(batch, MEDIUM_BYTES).map(work))
-                .orElseGet(() -> Unfolding.LARGE.call(source(), () -> work.apply(RawRecords.of(batch, maxBytes))));
+        return MEDIUM.call(
+                        source(),
+                        () -> Unfolding.within(batch, MEDIUM_BYTES).map(records -> Unfolding.counted(records, work)))
+                .orElseGet(() ->
+                        Unfolding.LARGE.call(source(), () -> Unfolding.counted(RawRecords.of(batch, maxBytes), work)));
     }
 
     private List<String> source() {

@@ -12,6 +12,7 @@ import io.gokafka.broker.topic.TopicConfig;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -100,13 +101,15 @@ final class RecordDeletion {
      *
      * @param limit no record from this offset on is deleted; at most the high watermark
      */
-    void enforce(TopicConfig.Retention retention, long limit) {
+    void enforce(TopicConfig topic, long limit) {
         if (!replica.isLeader()) {
             return;
         }
         long start = tracker.logStart();
-        long newStart =
-                RetentionRules.start(replica.log().segments(), limit, retention, this::hasRecords, clock.millis());
+        long now = clock.millis();
+        List<LogSegment> segments =
+                RetentionRules.withDueBytes(replica.log().segments(), limit, topic.timestamps(), now);
+        long newStart = RetentionRules.start(segments, limit, topic.effectiveRetention(now), this::hasRecords, now);
         deletableBelow.accumulateAndGet(newStart, Math::max);
         if (newStart > start && replica.isLeaderReady() && underway.isDone()) {
             LOG.log(

@@ -1,7 +1,10 @@
 package io.gokafka.broker.partition;
 
 import io.gokafka.api.storage.LogSegment;
+import io.gokafka.broker.topic.LoweredDelay;
+import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicConfig.Retention;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -28,6 +31,36 @@ final class RetentionRules {
         return Math.max(
                 byAge(segments, highWatermark, retention.maxAgeMillis(), hasRecords, now),
                 bySize(segments, highWatermark, retention.maxBytes()));
+    }
+
+    /**
+     * The segments with the sizes that count for {@code retention.bytes}. Records that are held back do not count, or they would push out each
+     * record as it becomes due. Records that a lower delay has released at once count from the time at which they would have been due.
+     *
+     * @param due the first offset that is held back
+     */
+    static List<LogSegment> withDueBytes(
+            List<LogSegment> segments, long due, TopicConfig.Timestamps timestamps, long now) {
+        LoweredDelay lowered = timestamps.lowered();
+        List<LogSegment> counted = new ArrayList<>();
+        boolean beganBeforeLowering = lowered.fromMillis() > 0;
+        for (LogSegment segment : segments) {
+            boolean isHeldBack = timestamps.deliveryDelayMillis() > 0 && segment.nextOffset() > due;
+            boolean isEarly =
+                    beganBeforeLowering && Math.min(segment.maxTimestamp(), lowered.at()) > now - lowered.fromMillis();
+            beganBeforeLowering &= segment.maxTimestamp() <= lowered.at();
+            counted.add(
+                    isHeldBack || isEarly
+                            ? new LogSegment(
+                                    segment.firstIndex(),
+                                    segment.baseOffset(),
+                                    segment.nextOffset(),
+                                    0,
+                                    segment.maxTimestamp(),
+                                    segment.active())
+                            : segment);
+        }
+        return counted;
     }
 
     private static long byAge(

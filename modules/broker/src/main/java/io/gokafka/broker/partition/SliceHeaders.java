@@ -70,30 +70,11 @@ final class SliceHeaders implements Iterator<BatchHeader> {
     private void fill(int bytes) throws IOException {
         windowStart = position;
         window.clear().limit(bytes);
-        WritableByteChannel target = new Into(window);
+        WritableByteChannel target = new BufferChannel(window);
         while (window.hasRemaining()) {
             if (slice.transferTo((long) windowStart + window.position(), window.remaining(), target) <= 0) {
                 throw new InvalidBatchException("there are no more bytes");
             }
-        }
-    }
-
-    private record Into(ByteBuffer buffer) implements WritableByteChannel {
-        @Override
-        public int write(ByteBuffer bytes) {
-            int count = bytes.remaining();
-            buffer.put(bytes);
-            return count;
-        }
-
-        @Override
-        public boolean isOpen() {
-            return true;
-        }
-
-        @Override
-        public void close() {
-            // there is nothing to release
         }
     }
 }

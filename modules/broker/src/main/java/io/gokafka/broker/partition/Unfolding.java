@@ -1,5 +1,7 @@
 package io.gokafka.broker.partition;
 
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecords;
@@ -25,7 +27,18 @@ public final class Unfolding {
 
     static final CpuThreads LARGE = new CpuThreads("large batches", 1, 1 << 16);
 
+    /** The threads bound this memory. Nobody waits for it, because producers must not wait for slow readers. */
+    private static final MemoryBudget MEMORY =
+            MemoryAccount.HEAP.pooled("decompression", MemoryAccount.HEAP.partOfHeap(4));
+
     private Unfolding() {}
+
+    /** Runs work on records, and counts the records in the account of the heap meanwhile. */
+    static <T> T counted(RawRecords records, Function<RawRecords, T> work) {
+        try (var _ = MEMORY.reserveAnyway(records.sizeInBytes())) {
+            return work.apply(records);
+        }
+    }
 
     /**
      * Runs what reads a whole entry into memory. Large entries are read one at a time, as any number of clients may ask at once.
@@ -36,7 +49,11 @@ public final class Unfolding {
         if (entry.sizeInBytes() <= SMALL_BYTES) {
             return look.get();
         }
-        return LARGE.call(List.of("searches"), look);
+        return LARGE.call(List.of("searches"), () -> {
+            try (var _ = MEMORY.reserveAnyway(entry.sizeInBytes())) {
+                return look.get();
+            }
+        });
     }
 
     /**
@@ -50,9 +67,9 @@ public final class Unfolding {
         }
         Optional<RawRecords> small = within(batch, SMALL_BYTES);
         if (small.isPresent()) {
-            return look.apply(small.get());
+            return counted(small.get(), look);
         }
-        return LARGE.call(List.of("decompression"), () -> look.apply(RawRecords.of(batch, MAX_BYTES)));
+        return LARGE.call(List.of("decompression"), () -> counted(RawRecords.of(batch, MAX_BYTES), look));
     }
 
     /** Also empty for a damaged batch: a codec need not tell damage from size. The last try reports the damage. */

@@ -1,6 +1,5 @@
 package io.gokafka.broker.request;
 
-import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Response;
@@ -24,8 +23,8 @@ public interface BlockingHandler<Q extends Request<R>, R extends Response> exten
                 .start(() -> {
                     try {
                         R result = answer(request, context);
-                        if (!answer.complete(result) && result instanceof Fetch.Result nobodyWaits) {
-                            nobodyWaits.close();
+                        if (!answer.complete(result)) {
+                            result.closeSlices();
                         }
                     } catch (Throwable e) { // whatever it is, somebody waits for an answer
                         answer.completeExceptionally(e);

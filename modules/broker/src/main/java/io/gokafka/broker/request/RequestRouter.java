@@ -2,7 +2,6 @@ package io.gokafka.broker.request;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Feature;
-import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
@@ -157,8 +156,8 @@ public final class RequestRouter implements Requests {
         CompletableFuture<R> mapped = new CompletableFuture<>();
         var _ = answer.whenComplete((result, fault) -> {
             if (fault == null) {
-                if (!mapped.complete(result) && result instanceof Fetch.Result nobodyWaits) {
-                    nobodyWaits.close();
+                if (!mapped.complete(result)) {
+                    result.closeSlices();
                 }
             } else {
                 mapped.completeExceptionally(mapping.toRequestException(fault));

@@ -3,11 +3,11 @@ package io.gokafka.broker.request;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Isolation;
-import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.transport.FetchWatch;
 import io.gokafka.broker.partition.FetchWait;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionReader;
+import io.gokafka.broker.partition.StoredBatches;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -98,7 +98,7 @@ final class WatchedPartitions implements FetchWatch {
         if (missing == 1) {
             return ENOUGH;
         }
-        try (LogSlice read = reader.read(from.offset(), from.maxBytes(), isolation)) {
+        try (StoredBatches read = reader.find(from.offset(), from.maxBytes(), isolation)) {
             // A read ends before an entry of the log's own. Waiting would not make that read longer.
             boolean endsEarly = read.size() < missing
                     && reader.hasMoreThan(from.offset(), mark.end(), read.size(), from.maxBytes());

@@ -56,7 +56,10 @@ public enum FeatureLevel {
 
     /** Share groups, dead letters and delayed delivery. Kafka's {@code share.version} 2 includes dead letters. */
     QUEUES(11, Map.of("share.version", 2)),
-    /** The metadata has settings of brokers, a topic's cleanup policy may be empty, and consumer groups keep the ids of their topics. */
+    /**
+     * The metadata has settings of brokers, lowered delays and the owners of dead letters. A topic's cleanup policy may be empty. Consumer groups
+     * keep the ids of their topics, and share groups count dropped and expired records.
+     */
     BROKER_CONFIGS(12, Map.of());
 
     /** The highest level that this version knows. */

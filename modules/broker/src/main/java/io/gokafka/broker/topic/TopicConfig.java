@@ -51,31 +51,36 @@ public record TopicConfig(
      * @param maxBehindMillis how far a producer's may lie in the past
      * @param maxAheadMillis how far a producer's may lie in the future
      * @param deliveryDelayMillis how long after its timestamp a record is hidden from consumers; 0 for no delay
+     * @param lowered when the delay was lowered last
      */
     public record Timestamps(
-            boolean logAppendTime, long maxBehindMillis, long maxAheadMillis, long deliveryDelayMillis) {
+            boolean logAppendTime,
+            long maxBehindMillis,
+            long maxAheadMillis,
+            long deliveryDelayMillis,
+            LoweredDelay lowered) {
         /** The producer's, at most an hour in the future: Apache Kafka's default. */
         public static final Timestamps DEFAULT = new Timestamps(false, Long.MAX_VALUE, 3_600_000L);
 
         /** Without a delay. */
         public Timestamps(boolean logAppendTime, long maxBehindMillis, long maxAheadMillis) {
-            this(logAppendTime, maxBehindMillis, maxAheadMillis, 0);
+            this(logAppendTime, maxBehindMillis, maxAheadMillis, 0, LoweredDelay.NEVER);
         }
 
         Timestamps withLogAppendTime(boolean isOn) {
-            return new Timestamps(isOn, maxBehindMillis, maxAheadMillis, deliveryDelayMillis);
+            return new Timestamps(isOn, maxBehindMillis, maxAheadMillis, deliveryDelayMillis, lowered);
         }
 
         Timestamps withMaxBehind(long millis) {
-            return new Timestamps(logAppendTime, millis, maxAheadMillis, deliveryDelayMillis);
+            return new Timestamps(logAppendTime, millis, maxAheadMillis, deliveryDelayMillis, lowered);
         }
 
         Timestamps withMaxAhead(long millis) {
-            return new Timestamps(logAppendTime, maxBehindMillis, millis, deliveryDelayMillis);
+            return new Timestamps(logAppendTime, maxBehindMillis, millis, deliveryDelayMillis, lowered);
         }
 
         Timestamps withDeliveryDelay(long millis) {
-            return new Timestamps(logAppendTime, maxBehindMillis, maxAheadMillis, millis);
+            return new Timestamps(logAppendTime, maxBehindMillis, maxAheadMillis, millis, lowered);
         }
     }
 
@@ -175,24 +180,37 @@ public record TopicConfig(
         return config;
     }
 
+    /** The same for a topic whose delay was lowered. */
+    public TopicConfig with(LoweredDelay lowered) {
+        return with(new Timestamps(
+                timestamps.logAppendTime(),
+                timestamps.maxBehindMillis(),
+                timestamps.maxAheadMillis(),
+                timestamps.deliveryDelayMillis(),
+                lowered));
+    }
+
     /** The retention, with ages counted from the time at which a record is due. */
-    public Retention effectiveRetention() {
+    public Retention effectiveRetention(long now) {
         return retention.maxAgeMillis() == Retention.FOREVER
                 ? retention
-                : new Retention(plusDelay(retention.maxAgeMillis()), retention.maxBytes());
+                : new Retention(plusDelay(retention.maxAgeMillis(), now), retention.maxBytes());
     }
 
     /** The settings of compaction, with lags counted from the time at which a record is due. */
-    public Compaction effectiveCompaction() {
+    public Compaction effectiveCompaction(long now) {
         return new Compaction(
                 compaction.minDirtyRatio(),
-                plusDelay(compaction.minLagMillis()),
-                plusDelay(compaction.maxLagMillis()),
+                plusDelay(compaction.minLagMillis(), now),
+                plusDelay(compaction.maxLagMillis(), now),
                 compaction.tombstoneMillis());
     }
 
-    private long plusDelay(long millis) {
-        return millis + Math.min(timestamps.deliveryDelayMillis(), Long.MAX_VALUE - millis);
+    /** Records that a lower delay has released keep their earlier delay until they have been readable for {@code millis}. */
+    private long plusDelay(long millis, long now) {
+        LoweredDelay lowered = timestamps.lowered();
+        long earlier = now - lowered.at() <= millis ? lowered.fromMillis() : 0;
+        return millis + Math.min(Math.max(earlier, timestamps.deliveryDelayMillis()), Long.MAX_VALUE - millis);
     }
 
     /**

@@ -53,7 +53,7 @@ final class BrokerConfigDecisionsTest {
         assertThrows(
                 RequestException.class,
                 () -> ConfigDecisions.alter(
-                        state, new AlterTopicConfig("t", set("min.compaction.lag.ms", "51"), false, false)));
+                        state, new AlterTopicConfig("t", set("min.compaction.lag.ms", "51"), false, false), 0));
     }
 
     @Test

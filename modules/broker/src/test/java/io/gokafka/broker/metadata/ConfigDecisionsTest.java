@@ -40,7 +40,7 @@ final class ConfigDecisionsTest {
     }
 
     private Decision<?> decide(boolean replace, Change... changes) {
-        return ConfigDecisions.alter(state, new AlterTopicConfig("t", List.of(changes), replace, false));
+        return ConfigDecisions.alter(state, new AlterTopicConfig("t", List.of(changes), replace, false), 0);
     }
 
     private Map<String, String> after(boolean replace, Change... changes) {
@@ -136,7 +136,7 @@ final class ConfigDecisionsTest {
             AlterTopicConfig request = new AlterTopicConfig(topic.getKey(), List.of(), false, false);
             assertEquals(
                     topic.getValue(),
-                    assertThrows(RequestException.class, () -> ConfigDecisions.alter(state, request))
+                    assertThrows(RequestException.class, () -> ConfigDecisions.alter(state, request, 0))
                             .code());
         }
     }
@@ -144,7 +144,7 @@ final class ConfigDecisionsTest {
     @Test
     void aChangeThatIsOnlyValidatedOrChangesNothingIsNotMade() {
         AlterTopicConfig check = new AlterTopicConfig("t", List.of(set("retention.ms", "9")), false, true);
-        assertTrue(ConfigDecisions.alter(state, check).records().isEmpty());
+        assertTrue(ConfigDecisions.alter(state, check, 0).records().isEmpty());
         assertTrue(decide(false, set("retention.ms", "5000")).records().isEmpty());
     }
 }

@@ -17,6 +17,7 @@ import io.gokafka.api.storage.StorageContext;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.metadata.DelayRules;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.LoweredDelay;
 import io.gokafka.storage.file.FileStorageProvider;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.storage.Batches;
@@ -117,8 +118,10 @@ final class DeliveryDelayTest {
         assertEquals(
                 -1, reader().offset(new ListOffsets.Query.AtTime(first + 1)).timestamp());
         assertEquals(2, reader().highWatermark());
-        try (LogSlice all = reader().readIgnoringDelay(0, 1 << 20)) {
-            assertEquals(2, Batches.in(all).size());
+        try (StoredBatches all = reader().findIgnoringDelay(0, 1 << 20)) {
+            try (StoredBatches due = reader().find(0, 1 << 20, READ_UNCOMMITTED)) {
+                assertEquals(2 * due.size(), all.size());
+            }
         }
     }
 
@@ -251,5 +254,50 @@ final class DeliveryDelayTest {
                 assertThrows(RequestException.class, () -> DelayRules.check(alone, FeatureLevel.SCHEMAS))
                         .code());
         DelayRules.check(alone, FeatureLevel.QUEUES);
+    }
+
+    @Test
+    void recordsThatAreHeldBackPushNoDueRecordOut() {
+        delay(DELAY, Map.of("retention.bytes", "1000000"));
+        produce(LARGE);
+        world.advance(DELAY);
+        produce(LARGE);
+        produce(LARGE);
+        world.partition().maintain();
+        assertEquals(0, world.partition().deletableBelow());
+        world.advance(DELAY);
+        world.partition().maintain();
+        assertEquals(1, world.partition().deletableBelow());
+    }
+
+    @Test
+    void retentionByAgeCountsFromTheMomentAtWhichTheDelayWasRemoved() {
+        produce("a");
+        world.advance(DELAY.dividedBy(2));
+        removeDelay(Map.of("retention.ms", "1000"));
+        world.advance(Duration.ofSeconds(1));
+        world.partition().maintain();
+        assertEquals(0, world.partition().deletableBelow());
+        world.advance(MILLI);
+        world.partition().maintain();
+        assertEquals(1, world.partition().deletableBelow());
+    }
+
+    @Test
+    void recordsThatAreReleasedAtOnceDoNotPushEachOtherOut() {
+        produce(LARGE);
+        produce(LARGE);
+        produce(LARGE);
+        removeDelay(Map.of("retention.bytes", "1000000"));
+        world.partition().maintain();
+        assertEquals(0, world.partition().deletableBelow());
+        world.advance(DELAY);
+        world.partition().maintain();
+        assertEquals(1, world.partition().deletableBelow());
+    }
+
+    private void removeDelay(Map<String, String> more) {
+        delay(Duration.ZERO, more);
+        world.partition().reconfigure(world.partition().config().with(new LoweredDelay(DELAY.toMillis(), world.now())));
     }
 }

@@ -39,6 +39,10 @@ public final class Commands {
             new CommandSpec("groups delete-offsets", "NAME", "delete a group's committed offsets for a topic"),
             new CommandSpec("groups remove-member", "NAME", "remove a member from a group"),
             new CommandSpec("groups delete", "NAME", "delete a group without members, and its offsets"),
+            new CommandSpec("queues create", "NAME", "make a work queue with retries and dead letters"),
+            new CommandSpec("queues list", "", "list the work queues with their jobs"),
+            new CommandSpec("queues describe", "NAME", "show a queue's waiting, retried, dead and lost jobs"),
+            new CommandSpec("queues redrive", "NAME", "send a queue's dead letters back"),
             new CommandSpec("transactions list", "", "list the transactional producers, and what they are doing"),
             new CommandSpec("transactions describe", "NAME", "show a transactional producer and its open transaction"),
             new CommandSpec("transactions abort", "[NAME]", "abort a producer's transaction, or one that hangs"),
@@ -132,11 +136,14 @@ public final class Commands {
             case "groups describe" -> new GroupsDescribeCommand();
             case "groups settings" -> new GroupsSettingsCommand();
             case "groups alter" -> new GroupsAlterCommand();
-            case "groups redrive" -> new GroupsRedriveCommand();
+            case "groups redrive", "queues redrive" -> new GroupsRedriveCommand();
             case "groups reset" -> new GroupsResetCommand();
             case "groups delete-offsets" -> new GroupsDeleteOffsetsCommand();
             case "groups remove-member" -> new GroupsRemoveMemberCommand();
             case "groups delete" -> new GroupsDeleteCommand();
+            case "queues create" -> new QueuesCreateCommand();
+            case "queues list" -> new QueuesListCommand();
+            case "queues describe" -> new QueuesDescribeCommand();
             case "transactions list" -> new TransactionsListCommand();
             case "transactions describe" -> new TransactionsDescribeCommand();
             case "transactions abort" -> new TransactionsAbortCommand();

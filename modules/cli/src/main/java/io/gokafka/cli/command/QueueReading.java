@@ -1,11 +1,8 @@
 package io.gokafka.cli.command;
 
-import io.gokafka.api.TopicPartition;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.QueueFigures;
-import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.StartPosition;
@@ -15,11 +12,8 @@ import io.gokafka.client.QueueConfig;
 import io.gokafka.client.QueueConsumer;
 import io.gokafka.client.Receipt;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -86,27 +80,11 @@ final class QueueReading {
                         .isPresent()) {
             return;
         }
-        Set<TopicPartition> used = ShareGroups.startOffsets(client, group).keySet();
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        described.partitions().stream()
-                .map(partition -> new TopicPartition(topic, partition.partition()))
-                .filter(partition -> !used.contains(partition))
-                .forEach(partition -> offsets.put(
-                        partition,
-                        client.topics()
-                                .offset(
-                                        partition,
-                                        start.orElseGet(StartPosition.Beginning::new)
-                                                .query())));
-        try {
-            if (!offsets.isEmpty()) {
-                client.queues().reset(group, offsets);
-            }
-        } catch (RequestException e) {
-            if (e.code() != ErrorCode.GROUP_NOT_EMPTY) { // then the other workers have decided where the group begins
-                throw e;
-            }
-        }
+        ShareGroups.beginUnused(
+                client,
+                group,
+                described,
+                start.orElseGet(StartPosition.Beginning::new).query());
     }
 
     private void hand(List<Delivery> deliveries) {

@@ -6,12 +6,16 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.GokafkaClient;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What several commands ask about a share group. */
@@ -45,6 +49,25 @@ final class ShareGroups {
     static Map<TopicPartition, CommittedOffset> startOffsets(GokafkaClient client, String group) {
         return client.queues().figures(group).stream()
                 .collect(Collectors.toMap(ShareGroups::partition, each -> CommittedOffset.of(each.startOffset())));
+    }
+
+    /** Sets where the group begins in the partitions that it has not used. Creates the group if there is none. */
+    static void beginUnused(GokafkaClient client, String group, Metadata.Topic topic, ListOffsets.Query start) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        Set<TopicPartition> used = startOffsets(client, group).keySet();
+        topic.partitions().stream()
+                .map(partition -> new TopicPartition(topic.name(), partition.partition()))
+                .filter(partition -> !used.contains(partition))
+                .forEach(partition -> offsets.put(partition, client.topics().offset(partition, start)));
+        try {
+            if (!offsets.isEmpty()) {
+                client.queues().reset(group, offsets);
+            }
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.GROUP_NOT_EMPTY) { // then the workers have decided where the group begins
+                throw e;
+            }
+        }
     }
 
     /** A setting that was made for this group. Empty also when the user may not read the group's settings. */

@@ -1,6 +1,7 @@
 package io.gokafka.client.consumer;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.PartitionAcknowledgements;
 import io.gokafka.api.request.SharedPartition;
@@ -33,11 +34,12 @@ final class AckQueue {
             for (PendingAck ack : acks.stream()
                     .sorted(Comparator.comparingLong(PendingAck::offset))
                     .toList()) {
+                List<AcknowledgeType> types = ack.isUnseen() ? List.of() : List.of(ack.type());
                 boolean continues = !ranges.isEmpty()
                         && ranges.getLast().lastOffset() == ack.offset() - 1
-                        && ranges.getLast().types().getFirst() == ack.type();
+                        && ranges.getLast().types().equals(types);
                 long first = continues ? ranges.removeLast().firstOffset() : ack.offset();
-                ranges.add(new Acknowledgement(first, ack.offset(), ack.type()));
+                ranges.add(new Acknowledgement(first, ack.offset(), types, ack.isUnseen()));
             }
             return new PartitionAcknowledgements(new SharedPartition(partition.topic(), partition.partition()), ranges);
         }
@@ -58,16 +60,16 @@ final class AckQueue {
         return lines.isEmpty();
     }
 
-    /** Takes one batch of each partition. Renewals go apart from the rest, because a group may forbid them. */
+    /** Takes one batch of each partition. */
     List<Batch> take() {
         List<Batch> batches = new ArrayList<>();
         lines.forEach((partition, line) -> {
             List<PendingAck> acks = new ArrayList<>();
             Set<Long> offsets = new HashSet<>();
-            boolean renews = line.acks.getFirst().isRenewal();
+            PendingAck first = line.acks.getFirst();
             while (acks.size() < line.batchSize
                     && !line.acks.isEmpty()
-                    && line.acks.getFirst().isRenewal() == renews
+                    && line.acks.getFirst().goesWith(first)
                     && offsets.add(line.acks.getFirst().offset())) {
                 acks.add(line.acks.removeFirst());
             }

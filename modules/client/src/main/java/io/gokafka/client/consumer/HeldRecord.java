@@ -45,6 +45,18 @@ final class HeldRecord implements Delivery {
         return Duration.ofNanos(Math.max(0, lockEnd.remainingNanos()));
     }
 
+    /** How long the lock has run. */
+    Duration heldFor() {
+        return lock.minus(lockLeft());
+    }
+
+    /** Returns the record to its broker, because no thread has asked for it. */
+    CompletableFuture<Receipt> giveBack() {
+        PendingAck ack = PendingAck.unseen(record.topicPartition(), record.offset());
+        toBroker.accept(ack);
+        return ack.receipt();
+    }
+
     /** Whether more than a tenth of the lock's time has passed. */
     boolean hasWaitedLong() {
         return lockLeft().compareTo(lock.minus(lock.dividedBy(10))) < 0;

@@ -13,11 +13,21 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param receipt completed exactly once
  */
-record PendingAck(TopicPartition partition, long offset, AcknowledgeType type, CompletableFuture<Receipt> receipt) {
+record PendingAck(
+        TopicPartition partition,
+        long offset,
+        AcknowledgeType type,
+        boolean isUnseen,
+        CompletableFuture<Receipt> receipt) {
     static final Receipt CONFIRMED = new Receipt(Receipt.Status.CONFIRMED, Optional.empty());
 
     PendingAck(TopicPartition partition, long offset, AcknowledgeType type) {
-        this(partition, offset, type, new CompletableFuture<>());
+        this(partition, offset, type, false, new CompletableFuture<>());
+    }
+
+    /** Gives back a record that the program has not seen. */
+    static PendingAck unseen(TopicPartition partition, long offset) {
+        return new PendingAck(partition, offset, AcknowledgeType.RELEASE, true, new CompletableFuture<>());
     }
 
     static Receipt refused(Failure why) {
@@ -28,8 +38,9 @@ record PendingAck(TopicPartition partition, long offset, AcknowledgeType type, C
         return new Receipt(Receipt.Status.UNKNOWN, Optional.of(why));
     }
 
-    boolean isRenewal() {
-        return type == AcknowledgeType.RENEW;
+    /** A group may forbid renewals, and an earlier broker refuses unseen records. Neither must cost other records their acknowledgements. */
+    boolean goesWith(PendingAck other) {
+        return isUnseen == other.isUnseen && (type == AcknowledgeType.RENEW) == (other.type == AcknowledgeType.RENEW);
     }
 
     /** Completes the receipts on another thread, because the application's callbacks may block. */

@@ -16,6 +16,8 @@ import io.gokafka.client.cluster.Blocking;
 import io.gokafka.client.cluster.Cluster;
 import io.gokafka.client.cluster.Deadline;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 final class QueueLoop implements Runnable {
     private static final Duration FETCH_WAIT = Duration.ofMillis(500);
     private static final Duration LONGEST_CLOSE = Duration.ofSeconds(5);
+
+    /** A record that no thread asks for goes back after this time. An expired lock, a close or a crash would use up one of its deliveries. */
+    private static final Duration UNWANTED_AFTER = Duration.ofMillis(250);
 
     /** How often leaders are looked up while threads wait. A slow broker holds up the fetch from the next broker for as long. */
     private static final long TICK_NANOS = Duration.ofMillis(50).toNanos();
@@ -62,6 +67,7 @@ final class QueueLoop implements Runnable {
     private long routesValidUntil = System.nanoTime();
     private boolean isStopped;
     private boolean endsWaits;
+    private int givingBack;
     private @Nullable Deadline closeBy;
 
     QueueLoop(QueueConfig config, String member, ClientConfig client, Cluster cluster, Backoff backoff) {
@@ -131,12 +137,14 @@ final class QueueLoop implements Runnable {
     /** A fetch that is under way could open a session, or acquire records, after the session was closed. */
     private boolean isDone() {
         return closeBy != null
-                && (closeBy.passed() || sessions.values().stream().noneMatch(each -> each.hasAcks() || each.isBusy()));
+                && (closeBy.passed()
+                        || (givingBack == 0
+                                && sessions.values().stream().noneMatch(each -> each.hasAcks() || each.isBusy())));
     }
 
     private long sleepNanos() {
         long now = System.nanoTime();
-        long sleep = receivers.demand() > 0 || closeBy != null ? TICK_NANOS : Long.MAX_VALUE;
+        long sleep = receivers.demand() > 0 || receivers.hasRecords() || closeBy != null ? TICK_NANOS : Long.MAX_VALUE;
         for (ShareSession session : sessions.values()) {
             sleep = Math.min(sleep, session.pauseLeft(now));
             sleep = session.hasAcks() ? Math.min(sleep, TICK_NANOS) : sleep;
@@ -149,6 +157,7 @@ final class QueueLoop implements Runnable {
             receivers.dismiss();
         }
         boolean hasServed = receivers.serve();
+        receivers.takeUnwanted(isStopped ? Duration.ZERO : UNWANTED_AFTER).forEach(this::giveBack);
         int demand = receivers.demand();
         endsWaits = demand == 0 && (endsWaits || hasServed || isStopped);
         // Acknowledgements and fetches take turns in a session, so that neither holds up the other.
@@ -164,15 +173,30 @@ final class QueueLoop implements Runnable {
         }
     }
 
+    private void giveBack(HeldRecord record) {
+        givingBack++;
+        var _ = record.giveBack()
+                .thenAccept(receipt -> mailbox.post(() -> {
+                    givingBack--;
+                    if (receipt.failure()
+                            .filter(why -> why.code() == ErrorCode.INVALID_REQUEST)
+                            .isPresent()) {
+                        receivers.keep(record);
+                    }
+                }));
+    }
+
     private void route(long now) {
         if (now - routesValidUntil < 0) {
             return;
         }
         routesValidUntil = now + TICK_NANOS;
         Map<HostPort, Set<TopicPartition>> byLeader = routes.byLeader(now);
-        byLeader.keySet()
-                .forEach(broker ->
-                        sessions.computeIfAbsent(broker, _ -> new ShareSession(broker, config, member, backoff, now)));
+        // Members begin at different brokers, or short-lived members would all take from the first one.
+        List<HostPort> brokers = new ArrayList<>(byLeader.keySet());
+        Collections.rotate(brokers, member.hashCode());
+        brokers.forEach(broker ->
+                sessions.computeIfAbsent(broker, _ -> new ShareSession(broker, config, member, backoff, now)));
         sessions.forEach((broker, session) -> {
             session.want(byLeader.getOrDefault(broker, Set.of()));
             if (session.hasPartitions() && session.isOverdue(now, OVERDUE_NANOS)) {

@@ -6,6 +6,7 @@ import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.cluster.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,10 @@ final class Receivers {
     private final Duration patience;
     private final Deque<Call> calls = new ArrayDeque<>();
     private final Deque<HeldRecord> records = new ArrayDeque<>();
+
+    /** Records of an earlier broker, which does not take them back. They wait for the next call. */
+    private final Deque<HeldRecord> refused = new ArrayDeque<>();
+
     private @Nullable RuntimeException toReport;
     private @Nullable Deadline outageReportedAt;
 
@@ -35,6 +40,24 @@ final class Receivers {
         records.addAll(acquired);
     }
 
+    boolean hasRecords() {
+        return !records.isEmpty();
+    }
+
+    /** Takes out the records that no thread has asked for in this time. */
+    List<HeldRecord> takeUnwanted(Duration after) {
+        List<HeldRecord> unwanted = new ArrayList<>();
+        while (!records.isEmpty() && records.getFirst().heldFor().compareTo(after) >= 0) {
+            unwanted.add(records.removeFirst());
+        }
+        return unwanted;
+    }
+
+    /** Keeps an unwanted record that its broker has refused. */
+    void keep(HeldRecord record) {
+        refused.add(record);
+    }
+
     /** How many records the waiting threads want. */
     int demand() {
         return Math.clamp(calls.stream().mapToLong(Call::maxRecords).sum(), 0, Integer.MAX_VALUE);
@@ -45,6 +68,9 @@ final class Receivers {
         calls.removeIf(call -> call.result().isDone());
         if (calls.isEmpty()) {
             return false;
+        }
+        while (!refused.isEmpty()) {
+            records.addFirst(refused.removeLast());
         }
         records.removeIf(record -> record.lockLeft().isZero()); // another member may have it by now
         boolean hasServed = false;

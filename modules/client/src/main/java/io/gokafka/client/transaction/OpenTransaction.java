@@ -78,10 +78,15 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public void commitOffsets(String group, Map<TopicPartition, Long> offsets) {
-        checkOpen();
-        isBegun = true;
         Map<TopicPartition, CommittedOffset> committed = new HashMap<>();
         offsets.forEach((partition, offset) -> committed.put(partition, CommittedOffset.of(offset)));
+        commitOffsetsWithMetadata(group, committed);
+    }
+
+    @Override
+    public void commitOffsetsWithMetadata(String group, Map<TopicPartition, CommittedOffset> committed) {
+        checkOpen();
+        isBegun = true;
         CommitOffsets request = new CommitOffsets(group, Optional.empty(), committed, Optional.of(self));
         try {
             caller.ask(request).failures().values().stream().findFirst().ifPresent(refused -> {

@@ -1,13 +1,14 @@
 package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -63,9 +64,9 @@ public final class CatchUpBudget {
     }
 
     private final int size;
-    private final long mostCached;
-    private final AtomicLong inFlight = new AtomicLong();
-    private final AtomicLong cached = new AtomicLong();
+
+    private final MemoryBudget inFlight;
+    private final MemoryBudget cached;
     private final Map<BrokerId, Peer> peers = new ConcurrentHashMap<>();
 
     /** Of so many bytes for each broker. */
@@ -81,27 +82,28 @@ public final class CatchUpBudget {
     /** @param mostCached bytes that the {@link TailCache}s of all groups may take together, and as many for entries that wait for their commit */
     CatchUpBudget(int size, long mostCached) {
         this.size = size;
-        this.mostCached = mostCached;
+        this.inFlight = MemoryAccount.HEAP.separate("uncommitted", mostCached);
+        this.cached = MemoryAccount.HEAP.pooled("follower-cache", mostCached);
     }
 
     /** A {@link TailCache} has grown by so many bytes, or shrunk when they are negative. */
     void cached(long bytes) {
-        cached.addAndGet(bytes);
+        cached.add(bytes);
     }
 
     /** So many more bytes wait for their commit, or fewer when they are negative. */
     void inFlight(long bytes) {
-        inFlight.addAndGet(bytes);
+        inFlight.add(bytes);
     }
 
     /** Whether each {@link ByteBudget} has to be small, because too much of all groups waits for its commit. */
     boolean hasTooMuchInFlight() {
-        return inFlight.get() > mostCached;
+        return inFlight.available() < 0;
     }
 
     /** Whether replicas that lag have to be fed from the disk, because the caches of all groups take too much. */
     boolean cachesTooMuch() {
-        return cached.get() > mostCached;
+        return cached.available() < 0;
     }
 
     /**

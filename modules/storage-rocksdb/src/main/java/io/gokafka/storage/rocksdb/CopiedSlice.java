@@ -1,5 +1,6 @@
 package io.gokafka.storage.rocksdb;
 
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.StorageException;
 import java.io.IOException;
@@ -8,13 +9,13 @@ import java.nio.channels.WritableByteChannel;
 
 /** Batches in the heap, which count in a {@link ReadMemory} until they are closed. For one thread at a time. */
 final class CopiedSlice implements LogSlice {
-    private final ReadMemory.Pool memory;
+    private final MemoryBudget memory;
     private final int size;
     private LogSlice bytes;
     private long taken;
 
     /** @param bytes whose whole capacity was taken of the memory */
-    CopiedSlice(ByteBuffer bytes, ReadMemory.Pool memory) {
+    CopiedSlice(ByteBuffer bytes, MemoryBudget memory) {
         this.bytes = LogSlice.of(bytes);
         this.size = bytes.remaining();
         this.memory = memory;

@@ -1,5 +1,6 @@
 package io.gokafka.storage.rocksdb;
 
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.LogBounds;
@@ -43,7 +44,7 @@ final class LogReader {
 
     private LogSlice slice(LogView view, long offset, ReadLimit limit) {
         long from = indexOf(view, offset);
-        ReadMemory.Pool memory = database.readMemory().copies();
+        MemoryBudget memory = database.readMemory().copies();
         if (!memory.tryTake(BatchReader.firstCapacity(limit))) {
             return deferred(view, from, limit);
         }

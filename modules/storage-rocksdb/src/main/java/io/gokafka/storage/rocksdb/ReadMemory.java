@@ -1,6 +1,7 @@
 package io.gokafka.storage.rocksdb;
 
-import java.util.concurrent.atomic.AtomicLong;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
@@ -11,42 +12,19 @@ import java.util.function.Supplier;
  * <p>Safe for use by several threads.
  */
 final class ReadMemory {
-    /** Bytes that are taken and given back. */
-    static final class Pool {
-        private final AtomicLong free;
+    private static final long SIXTEENTH = MemoryAccount.HEAP.partOfHeap(16);
 
-        private Pool(long bytes) {
-            this.free = new AtomicLong(bytes);
-        }
-
-        /** Takes bytes if so many are free. */
-        boolean tryTake(long bytes) {
-            return free.getAndUpdate(now -> now >= bytes ? now - bytes : now) >= bytes;
-        }
-
-        void giveBack(long bytes) {
-            free.addAndGet(bytes);
-        }
-
-        long free() {
-            return free.get();
-        }
-    }
-
-    /** Both pools together are a quarter of the heap. */
-    private static final long SIXTEENTH = Runtime.getRuntime().maxMemory() / 16;
-
-    private final Pool copies = new Pool(3 * SIXTEENTH);
-    private final Pool sending = new Pool(SIXTEENTH);
+    private final MemoryBudget copies = MemoryAccount.HEAP.pooled("rocksdb-reads", 3 * SIXTEENTH);
+    private final MemoryBudget sending = MemoryAccount.HEAP.pooled("rocksdb-sends", SIXTEENTH);
     private final ReentrantLock beyond = new ReentrantLock(true);
 
     /** For slices that are read at once. */
-    Pool copies() {
+    MemoryBudget copies() {
         return copies;
     }
 
     /** For deferred slices while they are sent, which is one for each connection. */
-    Pool sending() {
+    MemoryBudget sending() {
         return sending;
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
@@ -29,8 +30,8 @@ class ReadMemoryTest {
 
     private World world;
     private PartitionLog log;
-    private ReadMemory.Pool memory;
-    private ReadMemory.Pool sending;
+    private MemoryBudget memory;
+    private MemoryBudget sending;
 
     @BeforeEach
     void fill() {
@@ -40,12 +41,14 @@ class ReadMemoryTest {
         log = store.log();
         memory = world.storage().database().readMemory().copies();
         sending = world.storage().database().readMemory().sending();
-        assertTrue(memory.tryTake(memory.free() - MEMORY));
+        assertTrue(memory.tryTake(memory.available() - MEMORY));
     }
 
     @AfterEach
     void close() {
         world.close();
+        memory.giveBack(memory.used());
+        sending.giveBack(sending.used());
     }
 
     private static byte[] sent(LogSlice slice) throws IOException {
@@ -58,30 +61,30 @@ class ReadMemoryTest {
 
     @Test
     void readsTogetherKeepNoMoreThanTheMemoryAndEachGetsABatch() throws IOException {
-        assertTrue(sending.tryTake(sending.free()));
+        assertTrue(sending.tryTake(sending.available()));
         try (LogSlice first = log.read(0, 10, Integer.MAX_VALUE);
                 LogSlice second = log.read(3, 10, Integer.MAX_VALUE);
                 LogSlice batch = log.readEntries(4, 4, 1)) {
             assertEquals(4 * batch.size(), first.size());
             assertArrayEquals(sent(batch), sent(second));
             assertEquals(batch.toBuffer(), second.toBuffer());
-            assertEquals(MEMORY - first.size(), memory.free());
+            assertEquals(MEMORY - first.size(), memory.available());
         }
-        assertEquals(MEMORY, memory.free());
+        assertEquals(MEMORY, memory.available());
     }
 
     @Test
     void aBatchThatGotNoMemoryIsKeptOnlyWhileItIsSent() throws IOException {
         assertTrue(memory.tryTake(MEMORY));
-        long free = sending.free();
+        long free = sending.available();
         try (LogSlice slice = log.read(3, 10, Integer.MAX_VALUE);
                 LogSlice batch = log.readEntries(4, 4, 1)) {
             assertEquals(100, slice.transferTo(0, 100, Channels.newChannel(new ByteArrayOutputStream())));
-            assertEquals(free - slice.size(), sending.free());
+            assertEquals(free - slice.size(), sending.available());
             assertArrayEquals(sent(batch), sent(slice));
-            assertEquals(free, sending.free());
+            assertEquals(free, sending.available());
         }
-        assertEquals(free, sending.free());
+        assertEquals(free, sending.available());
     }
 
     @Test

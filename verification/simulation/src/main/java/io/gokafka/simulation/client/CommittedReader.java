@@ -48,7 +48,7 @@ public final class CommittedReader implements Client {
         if (position > reader.lastStableOffset()) {
             return; // it has read more from another replica
         }
-        try (LogSlice slice = reader.read(position, MOST_BYTES, Isolation.READ_COMMITTED)) {
+        try (LogSlice slice = life.partition().fetch(position, MOST_BYTES, Isolation.READ_COMMITTED)) {
             Deque<AbortedTransaction> aborted = new ArrayDeque<>(reader.aborted(position, slice));
             Set<Long> hidden = new HashSet<>();
             for (RecordBatch batch : RecordBatches.in(slice.toBuffer())) {

@@ -1,5 +1,6 @@
 package io.gokafka.simulation.client;
 
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.Replica;
@@ -48,7 +49,8 @@ public final class Reader implements Client {
         }
         PartitionReader reader = life.partition().reader();
         try {
-            List<LoggedEntry> entries = LoggedEntry.in(0, reader.read(position, MOST_BYTES));
+            List<LoggedEntry> entries =
+                    LoggedEntry.in(0, life.partition().fetch(position, MOST_BYTES, Isolation.READ_UNCOMMITTED));
             for (LoggedEntry entry : entries) {
                 world.observe(new Observation.Shown(broker.id(), reader.highWatermark(), position, entry));
                 position = entry.nextOffset();

@@ -3,8 +3,10 @@ package io.gokafka.simulation.kafka;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.storage.LogSlice;
 import io.gokafka.simulation.check.Delivery;
 import io.gokafka.simulation.runtime.Story;
+import io.gokafka.transport.kafka.api.SliceRecords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** A member's share session with one broker, on a connection of its own. The session is over after its first failure. For one thread. */
 final class ShareSessionClient {
@@ -99,6 +102,13 @@ final class ShareSessionClient {
                 .flatMap(each -> each.partitions().stream())
                 .toList();
         results.forEach(each -> settle(verdicts, each.partitionIndex(), each.acknowledgeErrorCode()));
+        for (ShareFetchResponseData.PartitionData each : results) {
+            if (each.records() instanceof SliceRecords(LogSlice slice)) {
+                try (slice) {
+                    each.setRecords(MemoryRecords.readableRecords(slice.toBuffer()));
+                }
+            }
+        }
         return Optional.of(results);
     }
 

@@ -239,7 +239,7 @@ public final class Life implements Consensus, Timers {
         Set<AbortedTransaction> aborted = new HashSet<>();
         long next = reader.logStartOffset();
         while (next < reader.lastStableOffset()) {
-            try (LogSlice part = reader.read(next, Integer.MAX_VALUE, Isolation.READ_COMMITTED)) {
+            try (LogSlice part = partition.fetch(next, Integer.MAX_VALUE, Isolation.READ_COMMITTED)) {
                 aborted.addAll(reader.aborted(next, part));
                 for (RecordBatch batch : RecordBatches.in(part.toBuffer())) {
                     next = batch.nextOffset();

@@ -5,6 +5,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.broker.feature.contract.ShareGroupConfig.OffsetReset;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -22,7 +23,7 @@ import java.util.Optional;
  */
 public final class ShareSettings {
     /** The topic setting that allows dead letters in a topic. */
-    public static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
+    public static final String TAKES_DEAD_LETTERS = DeadLetter.TOPIC_SWITCH;
 
     /** All keys. The group feature registers them. */
     public static final List<ConfigKey<?>> KEYS = ShareKeys.ALL;

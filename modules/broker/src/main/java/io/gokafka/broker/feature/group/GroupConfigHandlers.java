@@ -18,6 +18,7 @@ import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.request.ConfigAlteration;
 import io.gokafka.broker.request.ConfigDescription;
 import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.Arrays;
 import java.util.Map;
@@ -29,14 +30,16 @@ import java.util.stream.Stream;
 final class GroupConfigHandlers {
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
+    private final Authorizer authorizer;
     private final Settings settings;
     private final ConsumerTimes times;
     private final ShareSettings share;
     private final ShareSettings shareDefaults = ShareSettings.defaults();
 
-    GroupConfigHandlers(ClusterMetadata metadata, MetadataLeader leader, Settings settings) {
+    GroupConfigHandlers(ClusterMetadata metadata, MetadataLeader leader, Authorizer authorizer, Settings settings) {
         this.metadata = metadata;
         this.leader = leader;
+        this.authorizer = authorizer;
         this.settings = settings;
         this.times = ConsumerTimes.from(settings);
         this.share = ShareSettings.from(settings);
@@ -85,10 +88,11 @@ final class GroupConfigHandlers {
     private AlterGroupConfig.Result alter(AlterGroupConfig request, RequestContext context)
             throws InterruptedException {
         metadata.image().level().require(FeatureLevel.GROUP_CONFIGS, "settings of consumer groups");
+        AlterGroupConfig owned = new DeadLetterGrant(authorizer, metadata.image()).withOwner(request, context);
         AlterGroupConfig.Result altered = leader.apply(
-                request,
+                owned,
                 () -> metadata.alterConfig(
-                        request,
+                        owned,
                         new GroupConfigRules(times, share, metadata.image().level())),
                 context);
         if (!request.validateOnly()) {

@@ -82,7 +82,9 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
         RepeatedOffsets repeated = new RepeatedOffsets(kernel.hosted(), clock);
         context.addJob(Worker.of(
                 "repeated-offsets", RepeatedOffsets.INTERVAL, () -> repeated.afterTruncations(coordinators.leading())));
-        new GroupConfigHandlers(kernel.metadata(), kernel.leader(), settings).addTo(context.requests());
+        new GroupConfigHandlers(
+                        kernel.metadata(), kernel.leader(), kernel.security().authorizer(), settings)
+                .addTo(context.requests());
         context.find(TransactionOutcomes.class).ifPresent(outcomes -> {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);
             context.addJob(Worker.of("hanging-offsets", HANGING_OFFSETS_INTERVAL, offsets::look));

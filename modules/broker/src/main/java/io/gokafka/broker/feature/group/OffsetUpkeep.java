@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.RedriveProgress;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.state.Group;
@@ -60,7 +61,8 @@ record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks) 
      * last committed, another one when the last member left as well (KIP-211).
      */
     private List<TopicPartition> obsolete(Group group, long now) {
-        boolean inUse = checks.hasMembers(group);
+        // Without its progress, the next redrive would send all dead letters a second time.
+        boolean inUse = checks.hasMembers(group) || RedriveProgress.isKeptBy(group.name());
         long emptySince = emptySince(group);
         long kept = settings.offsetsRetention().toMillis();
         return group.offsets().entrySet().stream()

@@ -1,5 +1,7 @@
 package io.gokafka.broker.feature.schema;
 
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
@@ -11,11 +13,12 @@ final class BoundedCache<K, V> {
     private record Entry<V>(V value, long weight) {}
 
     private final LinkedHashMap<K, Entry<V>> entries = new LinkedHashMap<>(16, 0.75f, true);
-    private final long mostWeight;
-    private long weight;
+    private final MemoryBudget memory;
 
+    /** Weights count as bytes of the heap. */
     BoundedCache(long mostWeight) {
-        this.mostWeight = mostWeight;
+        this.memory =
+                MemoryAccount.HEAP.pooled("registry-cache", Math.min(mostWeight, MemoryAccount.HEAP.partOfHeap(32)));
     }
 
     synchronized Optional<V> get(K key) {
@@ -26,19 +29,19 @@ final class BoundedCache<K, V> {
     synchronized void put(K key, V value, long valueWeight) {
         remove(key);
         entries.put(key, new Entry<>(value, valueWeight + ENTRY_WEIGHT));
-        weight += valueWeight + ENTRY_WEIGHT;
-        while (weight > mostWeight && entries.size() > 1) {
+        memory.add(valueWeight + ENTRY_WEIGHT);
+        while (memory.available() < 0 && entries.size() > 1) {
             remove(entries.firstEntry().getKey());
         }
     }
 
     synchronized void remove(K key) {
         Entry<V> removed = entries.remove(key);
-        weight -= removed == null ? 0 : removed.weight();
+        memory.giveBack(removed == null ? 0 : removed.weight());
     }
 
     synchronized void clear() {
         entries.clear();
-        weight = 0;
+        memory.giveBack(memory.used());
     }
 }

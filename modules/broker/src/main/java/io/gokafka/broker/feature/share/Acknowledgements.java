@@ -10,7 +10,7 @@ import java.util.List;
 /** Checks the acknowledgements of one partition, and joins neighbours of one type. Pure. */
 final class Acknowledgements {
     /** Consecutive offsets with one type. */
-    record Run(long first, long last, AcknowledgeType type) {}
+    record Run(long first, long last, AcknowledgeType type, boolean isUnseen) {}
 
     private Acknowledgements() {}
 
@@ -25,6 +25,10 @@ final class Acknowledgements {
         for (Acknowledgement each : acknowledgements) {
             check(each, next);
             next = each.lastOffset() + 1;
+            if (each.unseen()) {
+                runs.add(new Run(each.firstOffset(), each.lastOffset(), AcknowledgeType.RELEASE, true));
+                continue;
+            }
             List<AcknowledgeType> types = each.types();
             int from = 0;
             for (int i = 1; i < types.size(); i++) {
@@ -39,8 +43,11 @@ final class Acknowledgements {
     }
 
     private static void add(List<Run> runs, long first, long last, AcknowledgeType type) {
-        boolean continues = !runs.isEmpty() && runs.getLast().last == first - 1 && runs.getLast().type == type;
-        runs.add(new Run(continues ? runs.removeLast().first : first, last, type));
+        boolean continues = !runs.isEmpty()
+                && runs.getLast().last == first - 1
+                && runs.getLast().type == type
+                && !runs.getLast().isUnseen;
+        runs.add(new Run(continues ? runs.removeLast().first : first, last, type, false));
     }
 
     private static void check(Acknowledgement given, long lowest) {
@@ -53,11 +60,11 @@ final class Acknowledgements {
                             + ": offsets are 0 or more, ascend, and do not overlap");
         }
         int types = given.types().size();
-        if (types != 1 && types != last - first + 1) {
+        if (given.unseen() ? types != 0 : (types != 1 && types != last - first + 1)) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST,
                     "the acknowledgement of the offsets " + first + " to " + last + " has " + types
-                            + " types: give one type, or one for each offset");
+                            + " types: give one type, or one for each offset, or none for unseen records");
         }
     }
 }

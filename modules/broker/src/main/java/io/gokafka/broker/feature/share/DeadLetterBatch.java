@@ -1,152 +1,95 @@
 package io.gokafka.broker.feature.share;
 
-import io.gokafka.api.TopicPartition;
-import io.gokafka.api.record.Header;
-import io.gokafka.api.record.InvalidBatchException;
-import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
-import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
-import io.gokafka.api.storage.LogSlice;
-import io.gokafka.broker.partition.PartitionReader;
-import io.gokafka.broker.partition.Unfolding;
+import io.gokafka.broker.partition.SchemaCheck;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** Builds one batch of dead letters, with the headers of KIP-1191. Reads the source's log when records are copied. For one thread. */
+/** Builds one batch of dead letters. For one thread. */
 final class DeadLetterBatch {
-    private static final String PREFIX = "__dlq.errors.";
-
-    /** Reads one batch at a time, which bounds what decompression can make. */
-    private static final int READ_BYTES = 1;
-
-    /** What a dead letter has of its record. */
-    enum Content {
-        /** Only the headers that locate the record. */
-        HEADERS,
-        /** Also the record's key, value and headers. */
-        COPY,
-        /** Only the headers, because the dead-letter topic refuses the copy for its size. */
-        TOO_LARGE
-    }
-
-    private final String group;
-    private final TopicPartition source;
-    private final PartitionReader reader;
-    private final Content content;
-    private final int maxBytes;
+    private final ShareQueue queue;
+    private final DeadLetterTarget target;
+    private final SchemaCheck schemas;
+    private final long now;
     private final RecordBatchBuilder builder = new RecordBatchBuilder(1024);
     private final List<Range> included = new ArrayList<>();
 
-    /** The wanted records of the last read, and the offset behind that read. */
-    private final Map<Long, Record> read = new HashMap<>();
-
-    private long readUpTo;
-
-    /** {@code maxBytes} does not limit the first dead letter. */
-    DeadLetterBatch(String group, TopicPartition source, PartitionReader reader, Content content, int maxBytes) {
-        this.group = group;
-        this.source = source;
-        this.reader = reader;
-        this.content = content;
-        this.maxBytes = maxBytes;
+    /** {@code now} is in milliseconds since 1970. */
+    DeadLetterBatch(ShareQueue queue, DeadLetterTarget target, SchemaCheck schemas, long now) {
+        this.queue = queue;
+        this.target = target;
+        this.schemas = schemas;
+        this.now = now;
     }
 
-    /** Builds a batch of the first of these records, at least one. Called once. */
-    RecordBatch build(List<Range> ranges, long now) {
+    /** Adds the letters of the first of these records, within about so many bytes. Returns the bytes of a first record that is larger, or 0. */
+    int fill(List<Range> ranges, int maxBytes, MemoryBudget reads) {
         OffsetRanges<Stage> wanted = new OffsetRanges<>();
         ranges.forEach(range -> wanted.put(range.firstOffset(), range.lastOffset(), range.stage()));
+        DeadRecords originals = new DeadRecords(queue.hosted().reader(), reads, wanted, maxBytes);
         for (Range range : ranges) {
-            long offset = range.firstOffset();
-            while (offset <= range.lastOffset() && add(offset, range, wanted, now)) {
-                offset++;
-            }
-            if (offset > range.firstOffset()) {
-                included.add(new Range(range.firstOffset(), offset - 1, range.stage(), range.deliveryCount(), 0));
-            }
-            if (offset <= range.lastOffset()) {
-                break;
+            for (long offset = range.firstOffset(); offset <= range.lastOffset(); offset++) {
+                if (!included.isEmpty() && builder.sizeInBytes() >= maxBytes) {
+                    return 0;
+                }
+                DeadLetter letter = letter(range, offset);
+                if (!target.wantsCopies() || !target.mayCopy()) {
+                    add(
+                            range,
+                            offset,
+                            letter.withoutCopy(target.wantsCopies() ? Optional.of("denied") : Optional.empty(), now));
+                    continue;
+                }
+                switch (originals.at(offset)) {
+                    case DeadRecords.Copy(Record original) -> add(range, offset, letter.withCopy(original, now));
+                    case DeadRecords.Unreadable() ->
+                        add(range, offset, letter.withoutCopy(Optional.of("unreadable"), now));
+                    case DeadRecords.NoRoom(int bytes) -> {
+                        return included.isEmpty() ? bytes : 0;
+                    }
+                }
             }
         }
-        return builder.build();
+        return 0;
     }
 
-    /** The offsets that the batch has. */
+    /** Adds the letter of a range's first record, whose copy does not fit into the dead-letter topic. */
+    void addTooLarge(Range range) {
+        add(range, range.firstOffset(), letter(range, range.firstOffset()).withoutCopy(Optional.of("too large"), now));
+    }
+
+    /** The offsets that have a letter, one in each range. */
     List<Range> included() {
         return included;
     }
 
-    private boolean add(long offset, Range range, OffsetRanges<Stage> wanted, long now) {
-        Optional<Record> original = content == Content.COPY ? original(offset, wanted) : Optional.empty();
-        List<Header> headers = new ArrayList<>();
-        // A dead letter that was sent back and has failed again gets only the new headers of this kind.
-        original.ifPresent(record -> record.headers().stream()
-                .filter(h -> !h.key().startsWith(PREFIX))
-                .forEach(headers::add));
-        headers.add(Header.of(PREFIX + "topic", source.topic()));
-        headers.add(Header.of(PREFIX + "partition", Integer.toString(source.partition())));
-        headers.add(Header.of(PREFIX + "offset", Long.toString(offset)));
-        headers.add(Header.of(PREFIX + "group", group));
-        headers.add(Header.of(PREFIX + "delivery.count", Integer.toString(range.deliveryCount())));
-        headers.add(Header.of(PREFIX + "message", message(range.stage())));
-        if (content != Content.HEADERS && original.isEmpty()) {
-            headers.add(Header.of(PREFIX + "copy.missing", content == Content.COPY ? "unreadable" : "too large"));
-        }
-        byte @Nullable [] key = original.isPresent() ? original.get().key() : null;
-        byte @Nullable [] value = original.isPresent() ? original.get().value() : null;
-        if (builder.count() > 0
-                && (long) builder.sizeInBytes() + RecordBatchBuilder.sizeOf(key, value, headers) > maxBytes) {
-            return false;
-        }
-        builder.append(now, key, value, headers);
-        return true;
+    RecordBatch build() {
+        return builder.build();
     }
 
-    /** Kafka's texts: programs may compare them. */
-    private static String message(Stage cause) {
-        return cause == Stage.REJECTED ? "Offset rejected by client." : "Offset delivery count exceeded the threshold.";
+    /** The messages are Kafka's: programs may compare them. */
+    private DeadLetter letter(Range range, long offset) {
+        return new DeadLetter(
+                queue.key().group(),
+                queue.hosted().name(),
+                offset,
+                Optional.of(queue.key().topicId()),
+                range.deliveryCount(),
+                range.stage() == Stage.REJECTED
+                        ? "Offset rejected by client."
+                        : "Offset delivery count exceeded the threshold.");
     }
 
-    /** Empty when retention or compaction has removed the record, or its batch cannot be decoded. */
-    private Optional<Record> original(long offset, OffsetRanges<Stage> wanted) {
-        if (offset >= readUpTo && offset >= reader.logStartOffset()) {
-            read.clear();
-            try (LogSlice slice = reader.readIgnoringDelay(offset, READ_BYTES)) {
-                for (RecordBatch batch : RecordBatches.in(slice.toBuffer())) {
-                    if (batch.lastOffset() >= offset) {
-                        decode(batch, wanted);
-                        readUpTo = batch.nextOffset();
-                    }
-                }
-            }
-        }
-        return Optional.ofNullable(read.get(offset));
-    }
-
-    private void decode(RecordBatch batch, OffsetRanges<Stage> wanted) {
-        if (batch.isControl()
-                || wanted.within(batch.baseOffset(), batch.lastOffset()).isEmpty()) {
-            return;
-        }
-        try {
-            read.putAll(Unfolding.of(batch, records -> {
-                Map<Long, Record> found = new HashMap<>();
-                for (RawRecord record : records) {
-                    if (!wanted.within(record.offset(), record.offset()).isEmpty()) {
-                        found.put(record.offset(), record.decode());
-                    }
-                }
-                return found;
-            }));
-        } catch (InvalidBatchException _) {
-            // A batch that no worker can decode is a likely dead letter. Its headers say where it is.
-        }
+    private void add(Range range, long offset, Record letter) {
+        Record fitted = target.fit(letter, schemas);
+        builder.append(now, fitted.key(), fitted.value(), fitted.headers());
+        included.add(new Range(offset, offset, range.stage(), range.deliveryCount(), 0));
     }
 }

@@ -1,13 +1,16 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.request.Acks;
+import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.SchemaCheck;
 import io.gokafka.broker.text.Printable;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -31,6 +34,9 @@ final class DeadLetters {
     private static final int MOST_RECORDS = 1_000;
     private static final int MOST_BYTES = 512 << 10;
 
+    /** A copy is in the heap as a record, in a buffer that doubles, and in the request to another broker. */
+    private static final int COPIES = 4;
+
     /** A queue gives its thread to others after so many batches. */
     private static final int MOST_BATCHES = 50;
 
@@ -40,6 +46,8 @@ final class DeadLetters {
     private static final Logger LOG = System.getLogger(DeadLetters.class.getName());
 
     private final ShareServices services;
+    private final SchemaCheck schemas;
+    private final MemoryBudget memory = MemoryAccount.HEAP.pooled("dead-letters", MemoryAccount.HEAP.partOfHeap(16));
     private final Set<ShareQueue> writing = ConcurrentHashMap.newKeySet();
 
     /** When each queue's last turn ended; after a failure, when its pause ends. */
@@ -47,8 +55,9 @@ final class DeadLetters {
 
     private final AtomicLong nextWarning;
 
-    DeadLetters(ShareServices services) {
+    DeadLetters(ShareServices services, SchemaCheck schemas) {
         this.services = services;
+        this.schemas = schemas;
         this.nextWarning = new AtomicLong(services.nanos());
     }
 
@@ -80,9 +89,10 @@ final class DeadLetters {
                 if (waiting.isEmpty()) {
                     break;
                 }
-                Optional<String> topic = queue.config().deadLetterTopic();
+                Optional<DeadLetterTarget> target = DeadLetterTarget.of(
+                        services, queue.key().group(), queue.hosted().name().topic());
                 // Removing the group's setting is how an operator gives dead letters up.
-                var _ = queue.archive(topic.isPresent() ? write(queue, topic.get(), waiting) : waiting);
+                var _ = target.isPresent() ? queue.archive(write(queue, target.get(), waiting)) : queue.drop(waiting);
             }
         } catch (InterruptedException | RuntimeException e) {
             pause = PAUSE;
@@ -99,46 +109,62 @@ final class DeadLetters {
     }
 
     /** Produces the first of these records, and returns those. */
-    private List<Range> write(ShareQueue queue, String topic, List<Range> waiting) throws InterruptedException {
-        ClusterImage image = services.image();
-        services.settings().deadLetterProblem(image, topic).ifPresent(problem -> {
-            throw new RequestException(ErrorCode.INVALID_CONFIG, problem);
-        });
-        ClusterImage.Topic target = image.topic(topic).orElseThrow();
-        DeadLetterBatch.Content content = queue.config().deadLetterCopiesRecord()
-                ? DeadLetterBatch.Content.COPY
-                : DeadLetterBatch.Content.HEADERS;
+    private List<Range> write(ShareQueue queue, DeadLetterTarget target, List<Range> waiting)
+            throws InterruptedException {
+        List<Range> some = waiting;
         int maxBytes = MOST_BYTES;
-        while (true) {
-            DeadLetterBatch letters = new DeadLetterBatch(
-                    queue.key().group(), queue.hosted().name(), queue.hosted().reader(), content, maxBytes);
-            RecordBatch batch = letters.build(waiting, services.clock().millis());
-            int count = batch.recordCount();
-            int size = batch.sizeInBytes();
-            try {
-                produce(target, queue.key().partition() % target.partitionCount(), batch);
-                return letters.included();
+        while (!some.isEmpty()) {
+            DeadLetterBatch letters =
+                    new DeadLetterBatch(queue, target, schemas, services.clock().millis());
+            try (var _ = memory.reserve((long) COPIES * maxBytes)) {
+                int largeRecord = letters.fill(some, maxBytes, services.reads());
+                if (largeRecord == 0) {
+                    return produce(queue, target.topic(), letters);
+                }
+                if (largeRecord > largestCopy(target)) {
+                    break;
+                }
+                maxBytes = largeRecord;
             } catch (RequestException e) {
-                if (e.code() != ErrorCode.RECORD_TOO_LARGE || (count == 1 && content != DeadLetterBatch.Content.COPY)) {
+                if (e.code() != ErrorCode.RECORD_TOO_LARGE) {
                     throw e;
                 }
-                if (count == 1) {
-                    warn(queue, "lack the copy of offset " + waiting.getFirst().firstOffset() + ": " + e.getMessage());
-                    content = DeadLetterBatch.Content.TOO_LARGE;
-                }
-                maxBytes = count == 1 ? 0 : size / 2;
+                some = letters.included().subList(0, letters.included().size() / 2);
             }
         }
+        DeadLetterBatch letter =
+                new DeadLetterBatch(queue, target, schemas, services.clock().millis());
+        letter.addTooLarge(waiting.getFirst());
+        List<Range> written = produce(queue, target.topic(), letter);
+        warn(
+                queue,
+                "lack the copy of offset " + waiting.getFirst().firstOffset()
+                        + ": it is too large for the dead-letter topic or the heap");
+        return written;
     }
 
-    private void produce(ClusterImage.Topic topic, int partition, RecordBatch batch) throws InterruptedException {
+    /** The topic's limit may be a default from the broker's configuration. */
+    private long largestCopy(DeadLetterTarget target) throws InterruptedException {
+        DescribeConfig settings = new DescribeConfig(
+                new DescribeConfig.Resource.Topic(target.topic().name()));
+        return services.calls().ask(services.kernel().self(), settings, TIMEOUT).entries().stream()
+                .filter(setting -> setting.name().equals("max.message.bytes"))
+                .mapToLong(setting -> Long.parseLong(setting.value().orElseThrow()))
+                .reduce(memory.limit(), Math::min);
+    }
+
+    private List<Range> produce(ShareQueue queue, ClusterImage.Topic topic, DeadLetterBatch letters)
+            throws InterruptedException {
+        int partition = queue.key().partition() % topic.partitionCount();
         BrokerId leader = services.kernel()
                 .directory()
                 .leader(topic.name(), partition)
                 .orElseThrow(() ->
                         new RequestException(ErrorCode.NO_LEADER, topic.name() + "-" + partition + " has no leader"));
-        Produce request = new Produce(topic.name(), Optional.of(topic.id()), partition, Acks.ALL, batch, TIMEOUT);
+        Produce request =
+                new Produce(topic.name(), Optional.of(topic.id()), partition, Acks.ALL, letters.build(), TIMEOUT);
         var _ = services.calls().ask(leader, request, TIMEOUT.plusSeconds(1));
+        return letters.included();
     }
 
     private void warn(ShareQueue queue, String what) {

@@ -2,15 +2,14 @@ package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.request.ShareFetch.Acquired;
 import io.gokafka.api.storage.LogSlice;
-import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /** The records that one fetch has acquired of one queue, with their batches. For one thread. */
 final class Delivery {
     private final Claim claim;
-    private final NavigableMap<Long, ByteBuffer> batches = new TreeMap<>();
+    private final List<AcquiredBatches.Run> runs = new ArrayList<>();
+    private long keptUpTo = -1;
     private int bytes;
 
     Delivery(Claim claim) {
@@ -29,29 +28,43 @@ final class Delivery {
         return claim.count() == 0;
     }
 
-    /** Keeps those batches of a read of which the claim has offsets. */
+    /** Keeps those batches of a read of which the claim has offsets. The delivery closes the read. */
     void keep(QueueReader.Read read) {
         List<Acquired> acquired = claim.acquired();
         int next = 0;
+        int before = bytes;
         for (int i = 0; i < read.batches().size(); i++) {
             SharePartition.Batch batch = read.batches().get(i);
             while (next < acquired.size() && acquired.get(next).lastOffset() < batch.first()) {
                 next++;
             }
-            if (next < acquired.size()
-                    && acquired.get(next).firstOffset() <= batch.last()
-                    && batches.putIfAbsent(batch.first(), read.bytes().get(i)) == null) {
-                bytes += read.bytes().get(i).remaining();
+            if (next < acquired.size() && acquired.get(next).firstOffset() <= batch.last() && batch.last() > keptUpTo) {
+                keptUpTo = batch.last();
+                add(read.places().get(i));
             }
+        }
+        if (bytes == before) {
+            read.stored().close();
         }
     }
 
-    LogSlice records() {
-        if (batches.size() == 1) {
-            return LogSlice.of(batches.firstEntry().getValue());
-        }
-        ByteBuffer all = ByteBuffer.allocate(bytes);
-        batches.values().forEach(batch -> all.put(batch.duplicate()));
-        return LogSlice.of(all.flip());
+    private void add(AcquiredBatches.Run batch) {
+        bytes += batch.size();
+        boolean continues = !runs.isEmpty()
+                && runs.getLast().read().equals(batch.read())
+                && runs.getLast().position() + runs.getLast().size() == batch.position();
+        int from = continues ? runs.removeLast().position() : batch.position();
+        runs.add(new AcquiredBatches.Run(batch.read(), from, batch.position() + batch.size() - from));
+    }
+
+    /** Hands the batches over to an answer. */
+    LogSlice records(ShareQueue queue) {
+        return new AcquiredBatches(runs, () -> queue.giveBack(claim));
+    }
+
+    /** Ends a delivery that gets no answer. */
+    void giveBack(ShareQueue queue) {
+        runs.forEach(run -> run.read().close());
+        queue.giveBack(claim);
     }
 }

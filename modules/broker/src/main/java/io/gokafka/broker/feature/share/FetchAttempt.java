@@ -13,6 +13,7 @@ import io.gokafka.broker.partition.WakeUp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,9 @@ final class FetchAttempt {
         this.acknowledged = acknowledged;
         if (request.maxRecords() > 0 && !step.entries().isEmpty()) {
             step.entries().forEach(entry -> parts.add(new Part(entry)));
-            Collections.rotate(parts, -(request.sessionEpoch() % parts.size())); // each partition is the first in turn
+            // Members begin at different partitions, or short-lived members would all take from the first one.
+            Collections.rotate(parts, request.member().hashCode());
+            parts.sort(Comparator.comparingLong(part -> part.entry.lastTurn()));
         }
     }
 
@@ -146,7 +149,10 @@ final class FetchAttempt {
                     queue.get().acquire(delivery, bytes, !hasRecords);
                     records -= delivery.claim().count();
                     bytes -= delivery.bytes();
-                    hasRecords |= !delivery.isEmpty();
+                    if (!hasRecords && !delivery.isEmpty()) {
+                        hasRecords = true;
+                        session.giveTurn(part.entry);
+                    }
                 }
             } catch (RuntimeException e) {
                 fail(part, e);
@@ -294,7 +300,7 @@ final class FetchAttempt {
 
     private static void giveBack(Part part) {
         if (part.queue != null && part.delivery != null && !part.delivery.isEmpty()) {
-            part.queue.giveBack(part.delivery.claim());
+            part.delivery.giveBack(part.queue);
         }
         part.delivery = null;
     }
@@ -308,13 +314,13 @@ final class FetchAttempt {
             SharedPartition name = part.entry.name();
             if (part.failure != null) {
                 results.put(name, result(name, Optional.of(part.failure), LogSlice.EMPTY, List.of()));
-            } else if (part.delivery != null && !part.delivery.isEmpty()) {
+            } else if (part.queue != null && part.delivery != null && !part.delivery.isEmpty()) {
                 results.put(
                         name,
                         result(
                                 name,
                                 Optional.empty(),
-                                part.delivery.records(),
+                                part.delivery.records(part.queue),
                                 part.delivery.claim().acquired()));
             }
         }

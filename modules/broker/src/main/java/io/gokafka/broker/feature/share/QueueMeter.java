@@ -5,27 +5,28 @@ import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.MeasureQueues;
 import io.gokafka.api.request.MeasureQueues.Measure;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
-import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.LoadedBatches;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.PartitionReader;
+import io.gokafka.broker.partition.StoredBatches;
 import io.gokafka.broker.partition.Unfolding;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -52,17 +53,49 @@ final class QueueMeter {
     /** The figures of the states whose topics exist. Waits for up to two seconds for the leaders. */
     List<QueueFigures> figures(List<ShareState> states) throws InterruptedException {
         ClusterImage image = services.image();
-        Map<ShareState.Key, String> topics = new HashMap<>();
+        Map<ShareState.Key, Measure> measures = measures(states);
+        return states.stream()
+                .flatMap(state -> image
+                        .topic(state.key().topicId())
+                        .map(topic -> figures(state, topic.name(), measures.getOrDefault(state.key(), UNKNOWN)))
+                        .stream())
+                .toList();
+    }
+
+    /** Raises start offsets to the starts of their logs, as far as the leaders answer. Records that were deleted before a reset have not expired. */
+    List<ResetShareStates.Start> withinLogs(String group, List<ResetShareStates.Start> starts)
+            throws InterruptedException {
+        List<ShareState> states = starts.stream()
+                .map(start -> new ShareState(
+                        new ShareState.Key(group, start.topicId(), start.partition()),
+                        0,
+                        0,
+                        start.offset(),
+                        List.of(),
+                        0,
+                        0))
+                .toList();
+        Map<ShareState.Key, Measure> measures = measures(states);
+        return states.stream()
+                .map(state -> new ResetShareStates.Start(
+                        state.key().topicId(),
+                        state.key().partition(),
+                        Math.max(
+                                state.endOffset(),
+                                measures.getOrDefault(state.key(), UNKNOWN).logStartOffset())))
+                .toList();
+    }
+
+    private Map<ShareState.Key, Measure> measures(List<ShareState> states) throws InterruptedException {
+        ClusterImage image = services.image();
         Map<BrokerId, List<ShareState>> byLeader = new LinkedHashMap<>();
         for (ShareState state : states) {
-            image.topic(state.key().topicId()).ifPresent(topic -> {
-                topics.put(state.key(), topic.name());
-                services.kernel()
-                        .directory()
-                        .leader(topic.name(), state.key().partition())
-                        .ifPresent(leader -> byLeader.computeIfAbsent(leader, _ -> new ArrayList<>())
-                                .add(state));
-            });
+            image.topic(state.key().topicId())
+                    .flatMap(topic -> services.kernel()
+                            .directory()
+                            .leader(topic.name(), state.key().partition()))
+                    .ifPresent(leader -> byLeader.computeIfAbsent(leader, _ -> new ArrayList<>())
+                            .add(state));
         }
         Map<ShareState.Key, Measure> measures = new ConcurrentHashMap<>();
         List<Thread> asking = new ArrayList<>();
@@ -75,14 +108,7 @@ final class QueueMeter {
         for (Thread thread : asking) {
             thread.join();
         }
-        List<QueueFigures> figures = new ArrayList<>();
-        for (ShareState state : states) {
-            String topic = topics.get(state.key());
-            if (topic != null) {
-                figures.add(figures(state, topic, measures.getOrDefault(state.key(), UNKNOWN)));
-            }
-        }
-        return figures;
+        return measures;
     }
 
     private void ask(BrokerId leader, List<ShareState> states, Map<ShareState.Key, Measure> into) {
@@ -109,7 +135,7 @@ final class QueueMeter {
                 .sum();
     }
 
-    /** Available records that retention has deleted do not count. Pure. */
+    /** Available records that retention has deleted count as expired, not as lag. Pure. */
     static QueueFigures figures(ShareState state, String topic, Measure measure) {
         long logStart = measure.logStartOffset();
         long start = Math.max(state.endOffset(), logStart);
@@ -133,7 +159,25 @@ final class QueueMeter {
                 state.retried(),
                 state.dead(),
                 deadPending(state),
-                lag == 0 ? -1 : measure.oldestTimestamp());
+                lag == 0 ? -1 : measure.oldestTimestamp(),
+                measure.delayed(),
+                Math.max(state.dropped(), measure.dropped()),
+                expired(state, measure));
+    }
+
+    /** A leader that has loaded the queue knows best: a member may still finish a deleted record that it holds. */
+    private static long expired(ShareState state, Measure measure) {
+        long logStart = measure.logStartOffset();
+        if (measure.expired() >= 0 || logStart < 0) {
+            return measure.expired();
+        }
+        return state.expired()
+                + Math.max(0, logStart - state.endOffset())
+                + state.ranges().stream()
+                        .filter(range -> range.stage() == Stage.AVAILABLE)
+                        .mapToLong(range ->
+                                Math.max(0, Math.min(logStart, range.lastOffset() + 1) - range.firstOffset()))
+                        .sum();
     }
 
     /** Measures the queues of partitions that this broker leads. */
@@ -152,27 +196,33 @@ final class QueueMeter {
             }
             Isolation isolation =
                     services.settings().configOf(services.image(), key.group()).isolation();
-            long inFlight = queues.find(key)
-                    .filter(queue -> queue.epoch() == wanted.epoch())
-                    .map(queue -> queue.look(SharePartition::locked))
-                    .orElse(0L);
+            Optional<ShareQueue> loaded = queues.find(key).filter(queue -> queue.epoch() == wanted.epoch());
             long start = reader.logStartOffset();
             long oldest = timestamp(reader, Math.max(start, wanted.startOffset()), isolation);
             long delay = partition instanceof Partition ofClients
                     ? ofClients.config().timestamps().deliveryDelayMillis()
                     : 0;
-            return new Measure(start, reader.end(isolation), inFlight, oldest < 0 ? oldest : oldest + delay);
+            long delayed = Math.max(0, reader.highWatermark() - reader.end(Isolation.READ_UNCOMMITTED));
+            return new Measure(
+                    start,
+                    reader.end(isolation),
+                    loaded.map(queue -> queue.look(SharePartition::locked)).orElse(0L),
+                    oldest < 0 ? oldest : oldest + delay,
+                    delayed,
+                    loaded.map(queue -> queue.look(SharePartition::dropped)).orElse(-1L),
+                    loaded.map(ShareQueue::expired).orElse(-1L));
         } catch (RequestException e) {
             return UNKNOWN;
         }
     }
 
     /** Of the first record from an offset on; -1 when there is none, or it cannot be read. */
-    private static long timestamp(PartitionReader reader, long offset, Isolation isolation) {
+    private long timestamp(PartitionReader reader, long offset, Isolation isolation) {
         long from = offset;
         for (int i = 0; i < MOST_READS && from < reader.end(isolation); i++) {
-            try (LogSlice slice = reader.read(from, 1, isolation)) {
-                for (RecordBatch batch : RecordBatches.in(slice.toBuffer())) {
+            try (StoredBatches stored = reader.find(from, 1, isolation);
+                    LoadedBatches loaded = stored.load(services.reads())) {
+                for (RecordBatch batch : loaded.batches()) {
                     if (!batch.isControl() && batch.recordCount() > 0) {
                         return Unfolding.of(batch, records -> timestamp(records, offset, batch.maxTimestamp()));
                     }

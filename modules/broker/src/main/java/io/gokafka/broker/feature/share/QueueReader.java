@@ -1,12 +1,12 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.AbortedBatches;
 import io.gokafka.api.request.Isolation;
-import io.gokafka.api.storage.LogSlice;
+import io.gokafka.broker.partition.LoadedBatches;
 import io.gokafka.broker.partition.PartitionReader;
-import java.nio.ByteBuffer;
+import io.gokafka.broker.partition.StoredBatches;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,21 +14,27 @@ import java.util.List;
 final class QueueReader {
     private static final int FIRST_GUESS = 256;
 
+    /** A read is in the heap while its headers are looked at. From 512 KiB on, the collector may give an array a region of its own. */
+    private static final int MAX_READ_BYTES = 500_000;
+
     /**
      * Batches from an offset on.
      *
-     * @param bytes the bytes of each batch
+     * @param stored open; the caller closes it
+     * @param places where each batch is
      */
-    record Read(List<SharePartition.Batch> batches, List<ByteBuffer> bytes) {}
+    record Read(StoredBatches stored, List<SharePartition.Batch> batches, List<AcquiredBatches.Run> places) {}
 
     private final PartitionReader reader;
+    private final MemoryBudget memory;
 
     /** Of the last read. A read of far more than the claim wants would be repeated by the next fetch. */
     private long bytesPerOffset = FIRST_GUESS;
 
     private long bytesPerBatch;
 
-    QueueReader(PartitionReader reader) {
+    QueueReader(PartitionReader reader, MemoryBudget memory) {
+        this.memory = memory;
         this.reader = reader;
     }
 
@@ -38,33 +44,43 @@ final class QueueReader {
      * @param mayExceed whether a first batch of more than {@code maxBytes} is returned
      */
     Read read(long from, long offsets, int maxBytes, boolean mayExceed, Isolation isolation) {
-        int guess = (int) Math.min(maxBytes, offsets * bytesPerOffset + bytesPerBatch);
-        ByteBuffer buffer;
-        AbortedBatches aborted;
-        try (LogSlice slice = reader.read(from, guess, isolation)) {
-            if (slice.size() == 0 || (slice.size() > maxBytes && !mayExceed)) {
-                return new Read(List.of(), List.of());
-            }
-            buffer = slice.toBuffer();
-            aborted =
-                    new AbortedBatches(isolation == Isolation.READ_COMMITTED ? reader.aborted(from, slice) : List.of());
+        int guess = (int) Math.min(Math.min(maxBytes, MAX_READ_BYTES), offsets * bytesPerOffset + bytesPerBatch);
+        StoredBatches stored = reader.find(from, guess, isolation);
+        if (stored.size() == 0 || (stored.size() > maxBytes && !mayExceed)) {
+            return new Read(stored, List.of(), List.of());
         }
+        try (LoadedBatches loaded = stored.load(memory)) {
+            return describe(stored, loaded);
+        } catch (RuntimeException e) {
+            stored.close();
+            throw e;
+        }
+    }
+
+    private Read describe(StoredBatches stored, LoadedBatches loaded) {
+        AbortedBatches aborted = new AbortedBatches(stored.aborted());
         List<SharePartition.Batch> batches = new ArrayList<>();
-        List<ByteBuffer> bytes = new ArrayList<>();
+        List<AcquiredBatches.Run> places = new ArrayList<>();
         long records = 0;
-        for (RecordBatch batch : RecordBatches.in(buffer)) {
+        int position = 0;
+        for (RecordBatch batch : loaded.batches()) {
             boolean isAborted = aborted.contains(batch); // must see the markers too
             if (batch.takesOffsets()) {
-                boolean isDeliverable = !isAborted && !batch.isControl() && batch.recordCount() > 0;
-                batches.add(new SharePartition.Batch(batch.baseOffset(), batch.lastOffset(), isDeliverable));
-                bytes.add(batch.buffer());
+                boolean hasJobs = !isAborted && !batch.isControl();
+                batches.add(new SharePartition.Batch(
+                        batch.baseOffset(),
+                        batch.lastOffset(),
+                        hasJobs && batch.recordCount() > 0,
+                        hasJobs && batch.recordCount() == 0));
+                places.add(new AcquiredBatches.Run(stored, position, batch.sizeInBytes()));
                 records += Math.max(1, batch.recordCount());
             }
+            position += batch.sizeInBytes();
         }
         if (records > 0) {
-            bytesPerOffset = Math.ceilDiv(buffer.remaining(), records);
-            bytesPerBatch = buffer.remaining() / batches.size();
+            bytesPerOffset = Math.ceilDiv(stored.size(), records);
+            bytesPerBatch = stored.size() / batches.size();
         }
-        return new Read(batches, bytes);
+        return new Read(stored, batches, places);
     }
 }

@@ -21,6 +21,7 @@ final class ShareCodec {
     private static final int RESET = 3;
     private static final int TOPIC_DELETED = 4;
     private static final int GROUP_DELETED = 5;
+    private static final int WRITTEN_WITH_LOSSES = 6;
 
     /** The position is the stored number. */
     private static final List<Stage> STAGES = List.of(Stage.AVAILABLE, Stage.EXHAUSTED, Stage.REJECTED, Stage.FINISHED);
@@ -37,7 +38,11 @@ final class ShareCodec {
             case ShareRecord.Written(Write w) -> {
                 write(write(out, w.key()).number(w.epoch()).number(w.term()), w.ranges());
                 out.number(w.retried()).number(w.dead());
-                yield WRITTEN;
+                if (w.dropped() == 0 && w.expired() == 0) {
+                    yield WRITTEN;
+                }
+                out.number(w.dropped()).number(w.expired());
+                yield WRITTEN_WITH_LOSSES;
             }
             case ShareRecord.Reset(ShareState.Key key, long start, Origin origin) -> {
                 write(write(out, key).number(start), origin);
@@ -52,7 +57,10 @@ final class ShareCodec {
                 yield GROUP_DELETED;
             }
         };
-        return new StateRecord(new byte[] {(byte) type}, out.toBytes(), FeatureLevel.QUEUES);
+        return new StateRecord(
+                new byte[] {(byte) type},
+                out.toBytes(),
+                type == WRITTEN_WITH_LOSSES ? FeatureLevel.BROKER_CONFIGS : FeatureLevel.QUEUES);
     }
 
     /** Throws a {@link RuntimeException} when the bytes are no record of this version. */
@@ -66,6 +74,16 @@ final class ShareCodec {
             case WRITTEN ->
                 new ShareRecord.Written(
                         new Write(key(in), in.number(), in.number(), ranges(in), in.number(), in.number()));
+            case WRITTEN_WITH_LOSSES ->
+                new ShareRecord.Written(new Write(
+                        key(in),
+                        in.number(),
+                        in.number(),
+                        ranges(in),
+                        in.number(),
+                        in.number(),
+                        in.number(),
+                        in.number()));
             case RESET -> new ShareRecord.Reset(key(in), in.number(), origin(in));
             case TOPIC_DELETED -> new ShareRecord.TopicDeleted(in.text(), uuid(in));
             case GROUP_DELETED -> new ShareRecord.GroupDeleted(in.text(), in.number());
@@ -78,17 +96,30 @@ final class ShareCodec {
     }
 
     /** Writes a state without its group. */
-    static void write(ByteWriter out, StoredShare share) {
+    static void write(ByteWriter out, StoredShare share, boolean withLosses) {
         ShareState state = share.toState();
         write(out, state.key().topicId()).number(state.key().partition());
         write(out.number(state.epoch()).number(state.term()).number(state.endOffset()), state.ranges());
-        write(out.number(state.retried()).number(state.dead()), share.origin());
+        out.number(state.retried()).number(state.dead());
+        if (withLosses) {
+            out.number(state.dropped()).number(state.expired());
+        }
+        write(out, share.origin());
     }
 
-    static StoredShare share(ByteReader in, String group) {
+    static StoredShare share(ByteReader in, String group, boolean withLosses) {
         ShareState.Key key = new ShareState.Key(group, uuid(in), in.integer());
         return new StoredShare(
-                new ShareState(key, in.number(), in.number(), in.number(), ranges(in), in.number(), in.number()),
+                new ShareState(
+                        key,
+                        in.number(),
+                        in.number(),
+                        in.number(),
+                        ranges(in),
+                        in.number(),
+                        in.number(),
+                        withLosses ? in.number() : 0,
+                        withLosses ? in.number() : 0),
                 origin(in));
     }
 

@@ -17,16 +17,18 @@ import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.feature.share.StoredShare.Origin;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateOperations;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -141,7 +143,7 @@ final class ShareCoordinator implements Coordinator {
                         decided[i] = states.check(writes.get(i));
                         if (decided[i] == Outcome.STORED
                                 && !writes.get(i).ranges().isEmpty()) {
-                            records.add(new ShareRecord.Written(writes.get(i)));
+                            records.add(new ShareRecord.Written(storable(writes.get(i), states.level())));
                         }
                     }
                     return records;
@@ -151,9 +153,36 @@ final class ShareCoordinator implements Coordinator {
                         .toList()));
     }
 
+    /** Earlier versions cannot read the numbers of dropped and expired records. */
+    private static Write storable(Write write, FeatureLevel level) {
+        return level.includes(FeatureLevel.BROKER_CONFIGS)
+                ? write
+                : new Write(write.key(), write.epoch(), write.term(), write.ranges(), write.retried(), write.dead());
+    }
+
+    /** A group's states. The records of an added partition wait before any member has fetched them, so such a partition gets a state at offset 0. */
+    private List<ShareState> withAddedPartitions(ShareStates states, String group) {
+        List<ShareState> all = new ArrayList<>();
+        Map<UUID, Integer> firstAdded = new LinkedHashMap<>();
+        for (StoredShare share : states.of(group)) {
+            all.add(share.toState());
+            firstAdded.merge(share.key().topicId(), share.origin().partitionCount(), Math::min);
+        }
+        firstAdded.forEach((topic, first) -> IntStream.range(
+                        first,
+                        image.get()
+                                .topic(topic)
+                                .map(ClusterImage.Topic::partitionCount)
+                                .orElse(0))
+                .mapToObj(partition -> new ShareState.Key(group, topic, partition))
+                .filter(key -> states.find(key).isEmpty())
+                .forEach(key -> all.add(new ShareState(key, 0, 0, 0, List.of(), 0, 0))));
+        return all;
+    }
+
     CompletableFuture<ListShareStates.Result> list(String group) {
-        return ERRORS.translate(() -> operations.readConfirmed(states -> new ListShareStates.Result(
-                states.of(group).stream().map(StoredShare::toState).toList())));
+        return ERRORS.translate(() ->
+                operations.readConfirmed(states -> new ListShareStates.Result(withAddedPartitions(states, group))));
     }
 
     CompletableFuture<ResetShareStates.Result> reset(ResetShareStates request) {
@@ -176,10 +205,19 @@ final class ShareCoordinator implements Coordinator {
         return records;
     }
 
-    /** Copies of some states, for figures. They may be out of date. */
-    CompletableFuture<List<ShareState>> peek(Predicate<StoredShare> wanted) {
-        return operations.readUnconfirmed(
-                states -> states.all().filter(wanted).map(StoredShare::toState).toList());
+    /** Copies of all states, for figures. They may be out of date. */
+    CompletableFuture<List<ShareState>> peekAll() {
+        return operations.readUnconfirmed(states -> states.groups().stream()
+                .flatMap(group -> withAddedPartitions(states, group).stream())
+                .toList());
+    }
+
+    /** Copies of the states that have pending dead letters. They may be out of date. */
+    CompletableFuture<List<ShareState>> peekDeadLetters() {
+        return operations.readUnconfirmed(states -> states.all()
+                .filter(StoredShare::hasDeadLetters)
+                .map(StoredShare::toState)
+                .toList());
     }
 
     /** The {@link ShareStates#version} of each group. They may be out of date. */

@@ -18,6 +18,7 @@ import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.hosting.InternalTopic;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.partition.SchemaCheck;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.access.FeatureRules;
@@ -73,7 +74,8 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
         QueueMeter meter = new QueueMeter(services, queues);
         ShareOffsets offsets = new ShareOffsets(services, groups, meter);
         ShareUpkeep upkeep = new ShareUpkeep(services, coordinators, meter);
-        DeadLetters deadLetters = new DeadLetters(services);
+        DeadLetters deadLetters =
+                new DeadLetters(services, context.find(SchemaCheck.class).orElse(SchemaCheck.NONE));
 
         RequestRouter router = context.requests();
         new ShareStateHandlers(coordinators).addTo(router);

@@ -146,7 +146,9 @@ final class ShareOffsets {
             }
         });
         if (!starts.isEmpty()) {
-            services.calls().reset(new ResetShareStates(request.group(), starts, List.of(), false));
+            services.calls()
+                    .reset(new ResetShareStates(
+                            request.group(), meter.withinLogs(request.group(), starts), List.of(), false));
         }
         return new AlterShareOffsets.Result(failures);
     }

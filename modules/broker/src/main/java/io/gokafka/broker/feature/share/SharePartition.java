@@ -44,8 +44,13 @@ final class SharePartition {
      * The offsets of a batch in the log.
      *
      * @param isDeliverable false for markers, aborted records and batches without records
+     * @param isEmptied whether compaction has removed all records of the batch
      */
-    record Batch(long first, long last, boolean isDeliverable) {}
+    record Batch(long first, long last, boolean isDeliverable, boolean isEmptied) {
+        Batch(long first, long last, boolean isDeliverable) {
+            this(first, last, isDeliverable, false);
+        }
+    }
 
     /** Offsets on their way to a stored state. They are neither delivered nor acknowledged before {@link #stored}. */
     record Change(List<Transition> transitions) {
@@ -91,6 +96,8 @@ final class SharePartition {
     private int storing;
     private long retried;
     private long dead;
+    private long dropped;
+    private long expired;
 
     /** No lock ends earlier. Without meaning while there are no locks. */
     private long firstDeadline;
@@ -99,6 +106,8 @@ final class SharePartition {
         end = state.endOffset();
         retried = state.retried();
         dead = state.dead();
+        dropped = state.dropped();
+        expired = state.expired();
         // The clock of the leader that stored a due time may have been ahead.
         long longest = now.config.maxRetryBackoff().toMillis();
         for (Range range : state.ranges()) {
@@ -119,6 +128,14 @@ final class SharePartition {
         return dead;
     }
 
+    long dropped() {
+        return dropped;
+    }
+
+    long expired() {
+        return expired;
+    }
+
     /** How many ranges are in memory. */
     int ranges() {
         return available.size() + paused.size() + locks.size() + archiving.size() + skipped.size() + storing;
@@ -129,11 +146,16 @@ final class SharePartition {
         return locks.isEmpty() && storing == 0 && skipped.isEmpty() && archiving.isEmpty();
     }
 
-    /** The offset to read the log from; empty when nothing can be acquired below {@code readableEnd}. */
-    OptionalLong nextOffset(long readableEnd, Moment now) {
+    /** Makes the records available whose pauses are over. */
+    void endPauses(Moment now) {
         while (!paused.isEmpty() && paused.element().dueNanos - now.nanos <= 0) {
             makeAvailable(paused.remove());
         }
+    }
+
+    /** The offset to read the log from; empty when nothing can be acquired below {@code readableEnd}. */
+    OptionalLong nextOffset(long readableEnd, Moment now) {
+        endPauses(now);
         if (locked >= now.config.maxRecordLocks() || (available.isEmpty() && ranges() >= now.maxRanges)) {
             return OptionalLong.empty();
         }
@@ -160,7 +182,10 @@ final class SharePartition {
             if (claim.wanted() == 0 || locked >= now.config.maxRecordLocks()) {
                 break;
             }
-            skip(cursor, batch.isDeliverable ? batch.first - 1 : batch.last);
+            expired += skip(cursor, batch.isEmptied ? batch.last : batch.first - 1);
+            if (!batch.isDeliverable) {
+                var _ = skip(cursor, batch.last);
+            }
             if (batch.isDeliverable && !take(claim, Math.max(cursor, batch.first), batch.last, taken, now)) {
                 claim.end();
             }
@@ -237,18 +262,24 @@ final class SharePartition {
 
     /** Finishes the available and new offsets before the log's start. A member that holds a deleted record can still acknowledge it. */
     void skipDeleted(long logStartOffset) {
-        skip(0, logStartOffset - 1);
+        expired += skip(0, logStartOffset - 1);
     }
 
-    private void skip(long first, long last) {
+    /** Returns how many offsets were unfinished. */
+    private long skip(long first, long last) {
         if (first > last) {
-            return;
+            return 0;
         }
-        available.remove(first, last).forEach(span -> skipped.put(span.first(), span.last(), Stage.FINISHED));
+        long count = Math.max(0, last + 1 - end);
+        for (Span<History> span : available.remove(first, last)) {
+            skipped.put(span.first(), span.last(), Stage.FINISHED);
+            count += span.size();
+        }
         if (last >= end) {
             skipped.put(end, last, Stage.FINISHED);
             end = last + 1;
         }
+        return count;
     }
 
     /** Undoes an acquisition whose answer was never sent. The records do not count as delivered. */
@@ -257,8 +288,7 @@ final class SharePartition {
             for (Span<Lock> span : locks.within(range.firstOffset(), range.lastOffset())) {
                 History history = span.value().history;
                 if (span.value().member.equals(member) && history.count == range.deliveryCount()) {
-                    unlock(span);
-                    available.put(span.first(), span.last(), new History(history.count - 1, history.companions));
+                    undoDelivery(span);
                 }
             }
         }
@@ -275,9 +305,17 @@ final class SharePartition {
         List<Transition> transitions = new ArrayList<>();
         for (Acknowledgements.Run run : runs) {
             for (Span<Lock> span : locks.within(run.first(), run.last())) {
+                if (run.isUnseen()) {
+                    undoDelivery(span);
+                    continue;
+                }
                 History history = span.value().history;
                 switch (run.type()) {
-                    case GAP, ACCEPT -> transitions.add(move(span, Stage.FINISHED, Duration.ZERO, now));
+                    case GAP -> {
+                        expired += span.size();
+                        transitions.add(move(span, Stage.FINISHED, Duration.ZERO, now));
+                    }
+                    case ACCEPT -> transitions.add(move(span, Stage.FINISHED, Duration.ZERO, now));
                     case REJECT -> transitions.add(kill(span, Stage.REJECTED, now));
                     case RELEASE -> transitions.add(release(span, now.config.backoffAfter(history.count), now));
                     case RENEW -> lock(span.first(), span.last(), member, history, now);
@@ -351,6 +389,7 @@ final class SharePartition {
 
     private Transition kill(Span<Lock> span, Stage cause, Moment now) {
         dead += span.size();
+        dropped += now.config.deadLetterTopic().isPresent() ? 0 : span.size();
         return move(span, now.config.deadLetterTopic().isPresent() ? cause : Stage.FINISHED, Duration.ZERO, now);
     }
 
@@ -362,6 +401,12 @@ final class SharePartition {
                 new Range(span.first(), span.last(), stage, history.count, dueTime),
                 history.companions,
                 now.nanos + pause.toNanos());
+    }
+
+    private void undoDelivery(Span<Lock> span) {
+        History history = span.value().history;
+        unlock(span);
+        available.put(span.first(), span.last(), new History(history.count - 1, history.companions));
     }
 
     private void unlock(Span<Lock> span) {
@@ -394,6 +439,13 @@ final class SharePartition {
             archiving.remove(range.firstOffset(), range.lastOffset()).forEach(span -> transitions.add(finished(span)));
         }
         return change(transitions);
+    }
+
+    /** Finishes dead offsets that will get no dead letter. */
+    Change drop(List<Range> givenUp) {
+        givenUp.forEach(range ->
+                archiving.within(range.firstOffset(), range.lastOffset()).forEach(span -> dropped += span.size()));
+        return archive(givenUp);
     }
 
     private Change change(List<Transition> transitions) {

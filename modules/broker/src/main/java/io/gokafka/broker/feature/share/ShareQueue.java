@@ -66,7 +66,7 @@ final class ShareQueue {
         this.hosted = hosted;
         this.writer = writer;
         this.config = services.configOf(key.group());
-        this.reader = new QueueReader(hosted.reader());
+        this.reader = new QueueReader(hosted.reader(), services.reads());
         this.records = new SharePartition(state, services.now(config.get()));
         this.lastUsed = services.nanos();
         this.lastWritten = lastUsed;
@@ -179,6 +179,9 @@ final class ShareQueue {
                     && from < hosted.reader().logStartOffset()) {
                 return true; // deleted meanwhile
             }
+            if (e.code() == ErrorCode.OVERLOADED) {
+                return false; // no memory now: the member gets what it has, and asks again
+            }
             throw e;
         }
         update(partition -> {
@@ -225,6 +228,16 @@ final class ShareQueue {
         return Math.min(delayed, Math.max(1, paused));
     }
 
+    /** How many offsets were deleted before they were finished, even if no member has fetched since. */
+    long expired() {
+        long start = hosted.reader().logStartOffset();
+        return look(partition -> {
+            partition.endPauses(now());
+            partition.skipDeleted(start);
+            return partition.expired();
+        });
+    }
+
     /** How long no member has fetched or acknowledged, in nanoseconds; 0 while a fetch waits. */
     long nanosUnused() {
         return waiting.isEmpty() ? services.nanos() - lastUsed : 0;
@@ -265,7 +278,11 @@ final class ShareQueue {
      */
     CompletableFuture<Boolean> acknowledge(String member, List<Acknowledgement> acknowledgements) {
         lastUsed = services.nanos();
-        return store(partition -> partition.acknowledge(member, acknowledgements, now()));
+        CompletableFuture<Boolean> stored = store(partition -> partition.acknowledge(member, acknowledgements, now()));
+        if (stored.isDone()) {
+            wakeIfWork(); // unseen records are available again without a write
+        }
+        return stored;
     }
 
     /** See {@link SharePartition#releaseAll}; completes as {@link #acknowledge}. */
@@ -276,6 +293,11 @@ final class ShareQueue {
     /** See {@link SharePartition#archive}; completes as {@link #acknowledge}. */
     CompletableFuture<Boolean> archive(List<Range> written) {
         return store(partition -> partition.archive(written));
+    }
+
+    /** See {@link SharePartition#drop}; completes as {@link #acknowledge}. */
+    CompletableFuture<Boolean> drop(List<Range> dead) {
+        return store(partition -> partition.drop(dead));
     }
 
     /** Completes when the stored state still has this queue's epoch and term. The queue is closed otherwise. */
@@ -328,7 +350,15 @@ final class ShareQueue {
 
         Storing(SharePartition.Change change, SharePartition partition) {
             this.change = change;
-            this.write = new Write(key, epoch, term, change.ranges(), partition.retried(), partition.dead());
+            this.write = new Write(
+                    key,
+                    epoch,
+                    term,
+                    change.ranges(),
+                    partition.retried(),
+                    partition.dead(),
+                    partition.dropped(),
+                    partition.expired());
         }
 
         @Override

@@ -2,6 +2,8 @@ package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
@@ -35,6 +37,7 @@ final class ShareServices {
     private final ShareSettings settings;
     private final CoordinatorClock clock;
     private final BrokerCalls calls;
+    private final MemoryBudget reads = MemoryAccount.HEAP.pooled("share-fetches", MemoryAccount.HEAP.partOfHeap(16));
     private volatile int maxRanges = MOST_RANGES;
 
     ShareServices(KernelServices kernel, ShareSettings settings, CoordinatorClock clock, BrokerCalls calls) {
@@ -58,6 +61,11 @@ final class ShareServices {
 
     BrokerCalls calls() {
         return calls;
+    }
+
+    /** For the batches that queues look at. Nobody holds this memory while waiting for a client. */
+    MemoryBudget reads() {
+        return reads;
     }
 
     ClusterImage image() {

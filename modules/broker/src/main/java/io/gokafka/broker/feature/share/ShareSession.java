@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ final class ShareSession {
     static final class Entry {
         private final SharedPartition name;
         private volatile @Nullable CompletableFuture<ShareQueue> queue;
+        private volatile long lastTurn;
 
         Entry(SharedPartition name) {
             this.name = name;
@@ -41,6 +43,11 @@ final class ShareSession {
             queue = attached;
         }
 
+        /** The partition with the lowest number has waited longest. */
+        long lastTurn() {
+            return lastTurn;
+        }
+
         void detach() {
             queue = null;
         }
@@ -53,6 +60,7 @@ final class ShareSession {
     private volatile int nextEpoch = ShareFetch.OPEN;
     private volatile boolean closed;
     private final AtomicReference<@Nullable WakeUp> waiting = new AtomicReference<>();
+    private final AtomicLong turns = new AtomicLong();
     private long lastUsed;
 
     ShareSession(Id id, String remote, Supplier<ShareGroupConfig> config) {
@@ -84,6 +92,11 @@ final class ShareSession {
 
     Map<SharedPartition, Entry> partitions() {
         return partitions;
+    }
+
+    /** Notes that a partition was the first to fill an answer. The partitions behind it got only the rest, and keep their turns. */
+    void giveTurn(Entry entry) {
+        entry.lastTurn = turns.incrementAndGet();
     }
 
     /** Uses up an epoch. A fetch that waits ends: its member has something to say. */

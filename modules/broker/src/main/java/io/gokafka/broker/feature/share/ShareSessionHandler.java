@@ -29,9 +29,6 @@ import java.util.concurrent.CompletableFuture;
 final class ShareSessionHandler {
     private static final int LONGEST_MEMBER = 255;
 
-    /** The answers of all sessions have about so many bytes at most, as they are in memory until they are sent. */
-    private static final int BYTES_OF_BROKER = 256 << 20;
-
     private static final int MOST_BYTES = 16 << 20;
 
     /**
@@ -80,11 +77,8 @@ final class ShareSessionHandler {
         MemberTopics topics = new MemberTopics(services, id.group(), client, "ShareFetch");
         Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged = apply(id, request.partitions(), topics);
         CompletableFuture<Void> released = releaseIfClosed(id, request.sessionEpoch());
-        ShareFetch limited = services.kernel()
-                .security()
-                .quotas()
-                .limit(request, client)
-                .atMost(Math.min(MOST_BYTES, BYTES_OF_BROKER / Math.max(1, sessions.count())));
+        ShareFetch limited =
+                services.kernel().security().quotas().limit(request, client).atMost(MOST_BYTES);
         BlockingHandler<ShareFetch, ShareFetch.Result> fetching = (_, _) -> {
             released.join();
             return new FetchAttempt(services, queues, limited, step, topics, acknowledged).run();

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 final class ShareStates implements ReplicatedState {
     private static final int IMAGE_FORMAT = 1;
 
+    /** Also has the numbers of dropped and expired records. No state has such records before feature level 12. */
+    private static final int IMAGE_WITH_LOSSES = 2;
+
     private static final class Group {
         private final Map<ShareState.Key, StoredShare> shares = new LinkedHashMap<>();
         private long version;
@@ -152,10 +155,14 @@ final class ShareStates implements ReplicatedState {
 
     @Override
     public byte[] image() {
-        ByteWriter out = new ByteWriter().number(IMAGE_FORMAT).number(counter).number(groups.size());
+        boolean withLosses = all().anyMatch(StoredShare::hasLosses);
+        ByteWriter out = new ByteWriter()
+                .number(withLosses ? IMAGE_WITH_LOSSES : IMAGE_FORMAT)
+                .number(counter)
+                .number(groups.size());
         groups.forEach((name, group) -> {
             out.text(name).number(group.version).number(group.shares.size());
-            group.shares.values().forEach(share -> ShareCodec.write(out, share));
+            group.shares.values().forEach(share -> ShareCodec.write(out, share, withLosses));
         });
         return out.toBytes();
     }
@@ -170,7 +177,7 @@ final class ShareStates implements ReplicatedState {
         }
         ByteReader in = new ByteReader(image);
         int format = in.integer();
-        if (format != IMAGE_FORMAT) {
+        if (format != IMAGE_FORMAT && format != IMAGE_WITH_LOSSES) {
             throw new IllegalArgumentException(
                     "the snapshot of the share groups' state has the unknown format " + format);
         }
@@ -179,7 +186,7 @@ final class ShareStates implements ReplicatedState {
             String name = in.text();
             long version = in.number();
             for (int shares = in.length(); shares > 0; shares--) {
-                add(ShareCodec.share(in, name), version);
+                add(ShareCodec.share(in, name, format == IMAGE_WITH_LOSSES), version);
             }
         }
         in.end();

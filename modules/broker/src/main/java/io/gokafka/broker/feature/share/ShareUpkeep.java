@@ -11,7 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The work on stored states that no request asks for: forgetting deleted topics and groups, and having dead letters written after a failover. Also
@@ -42,14 +43,15 @@ final class ShareUpkeep implements QueueUsage {
 
     @Override
     public List<QueueFigures> queues() throws InterruptedException {
-        return meter.figures(states(_ -> true));
+        return meter.figures(states(ShareCoordinator::peekAll));
     }
 
-    private List<ShareState> states(Predicate<StoredShare> wanted) throws InterruptedException {
+    private List<ShareState> states(Function<ShareCoordinator, CompletableFuture<List<ShareState>>> peek)
+            throws InterruptedException {
         List<ShareState> states = new ArrayList<>();
         for (ShareCoordinator coordinator : coordinators.leading()) {
             try {
-                states.addAll(services.calls().await(coordinator.peek(wanted), TIMEOUT));
+                states.addAll(services.calls().await(peek.apply(coordinator), TIMEOUT));
             } catch (RequestException e) {
                 LOG.log(Level.DEBUG, "the states of some share groups cannot be read: {0}", e.getMessage());
             }
@@ -63,7 +65,7 @@ final class ShareUpkeep implements QueueUsage {
             return;
         }
         // Measuring makes a leader load a queue that has dead letters.
-        var _ = meter.figures(states(StoredShare::hasDeadLetters));
+        var _ = meter.figures(states(ShareCoordinator::peekDeadLetters));
         boolean orphansAreDue = services.clock().isPast(nextOrphans);
         if (orphansAreDue) {
             nextOrphans = services.clock().deadline(ORPHANS_INTERVAL);

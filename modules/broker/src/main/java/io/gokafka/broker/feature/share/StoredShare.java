@@ -36,6 +36,8 @@ final class StoredShare {
     private long end;
     private long retried;
     private long dead;
+    private long dropped;
+    private long expired;
 
     StoredShare(ShareState state, Origin origin) {
         this.key = state.key();
@@ -45,6 +47,8 @@ final class StoredShare {
         this.end = state.endOffset();
         this.retried = state.retried();
         this.dead = state.dead();
+        this.dropped = state.dropped();
+        this.expired = state.expired();
         state.ranges().forEach(range -> unfinished.put(range.firstOffset(), range.lastOffset(), valueOf(range)));
     }
 
@@ -62,6 +66,11 @@ final class StoredShare {
 
     int ranges() {
         return unfinished.size();
+    }
+
+    /** Whether records were dropped or have expired. */
+    boolean hasLosses() {
+        return dropped > 0 || expired > 0;
     }
 
     boolean hasDeadLetters() {
@@ -94,6 +103,8 @@ final class StoredShare {
             write.ranges().forEach(this::merge);
             retried = Math.max(retried, write.retried());
             dead = Math.max(dead, write.dead());
+            dropped = Math.max(dropped, write.dropped());
+            expired = Math.max(expired, write.expired());
         }
     }
 
@@ -126,6 +137,6 @@ final class StoredShare {
     /** An immutable copy. */
     ShareState toState() {
         List<Range> ranges = unfinished.all().stream().map(StoredShare::rangeOf).toList();
-        return new ShareState(key, epoch, term, end, ranges, retried, dead);
+        return new ShareState(key, epoch, term, end, ranges, retried, dead, dropped, expired);
     }
 }

@@ -77,7 +77,8 @@ public final class Authorizer implements Rights {
         return mode != SecurityMode.REQUIRED && session.equals(Session.ANONYMOUS);
     }
 
-    private boolean hasAll(RequestContext client) {
+    /** Whether a client is a broker or a super user, or needs no login. */
+    public boolean hasAll(RequestContext client) {
         return hasAll(client.session());
     }
 

@@ -84,6 +84,7 @@ final class QueueDeadLettersTest extends QueueFixture {
                 batch.records()
                         .forEach(record -> found.add(record.keyText() + "=" + record.valueText() + " "
                                 + record.headers().stream()
+                                        .filter(header -> !header.key().endsWith("topic.id"))
                                         .map(header -> new String(
                                                 Objects.requireNonNull(header.value()), StandardCharsets.UTF_8))
                                         .toList()));

@@ -108,6 +108,7 @@ abstract class QueueFixture {
             Map<Long, Record> records = new HashMap<>();
             RecordBatches.in(partition.records().toBuffer())
                     .forEach(batch -> batch.records().forEach(r -> records.put(r.offset(), r)));
+            partition.records().close();
             for (Acquired range : partition.acquired()) {
                 LongStream.rangeClosed(range.firstOffset(), range.lastOffset())
                         .forEach(offset -> texts.add(

@@ -6,6 +6,7 @@ import { command, count, plural, span, visible } from '../format.js';
 import { Change } from '../forms.js';
 import { List, partitionName } from '../table.js';
 import { Badge, Figures, Loaded, Section, Title } from '../ui.js';
+import { DeadLetters } from './dead-letters.js';
 
 const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
 
@@ -14,9 +15,12 @@ const oldest = figures => span(isUnfinished(figures) ? figures.oldestAgeSeconds 
 
 const FIGURES = [
   ['Waiting', figures => count(figures.waiting)],
+  ['Delayed', figures => count(figures.delayed)],
   ['In flight', figures => count(figures.inFlight)],
   ['Retried', figures => count(figures.retried)],
   ['Dead', figures => count(figures.dead)],
+  ['Dropped', figures => count(figures.dropped)],
+  ['Expired', figures => count(figures.expired)],
   ['Oldest', oldest],
 ];
 
@@ -26,7 +30,7 @@ export const Queues = () => html`
   <${Title} text="Queues" />
   <${List} label="Queues" from="queues" id=${row => row.group} search="Find a queue"
     sorts=${{ name: 'Name', waiting: 'Waiting', dead: 'Dead', oldest: 'Oldest' }}
-    empty="There is no queue to show yet. A queue appears when a worker of a share group asks for records."
+    empty="There is no queue to show yet. Make one by 'gokafka queues create'."
     columns=${[
       ['Share group', row => html`<a href=${path`#/queues/${row.group}`}>${visible(row.group)}</a>`],
       ...figureColumns(row => row),
@@ -47,11 +51,16 @@ export function Queue({ name }) {
         <p>The group forgets which records are finished. The topics stay. It must have no workers.</p>
       <//>`}
     <//>
-    <${Loaded} state=${state}>${({ state, members, figures }) => html`
-      <p class="quiet"><${Badge} kind=${state === 'stable' ? '' : 'plain'}>${state}<//> ${plural(members, 'worker')}</p>
+    <${Loaded} state=${state}>${({ members, figures, deadLetterTopic }) => html`
+      <p><${Badge} kind=${members > 0 ? '' : figures.waiting > 0 ? 'warn' : 'plain'}>${members > 0 ? plural(members, 'worker') : 'no workers'}<//></p>
       <${Figures} all=${FIGURES.map(([label, value]) => [label, value(figures)])} />
       ${figures.deadPending > 0 && html`<p class="notice warn">${plural(figures.deadPending, 'dead record')} not in the dead-letter topic yet.</p>`}
-      ${figures.dead > 0 && html`<p class="quiet">To send dead letters back: <code>${command(session, 'groups', {}, name).replace(' groups ', ' groups redrive ')}</code></p>`}
+      ${figures.dropped > 0 && html`
+        <p class="notice warn">${plural(figures.dropped, 'job')} ended without a dead letter.
+          ${!deadLetterTopic && html` To keep dead jobs from now on: <code>${command(session, 'queues', {}, name).replace(' queues ', ' queues create ')}</code>`}
+        </p>`}
+      ${figures.expired > 0 && html`<p class="notice warn">${plural(figures.expired, 'job')} expired unfinished. Raise the topic's retention, or add workers.</p>`}
+      ${deadLetterTopic && html`<${DeadLetters} key=${name} name=${name} />`}
       <${Partitions} at=${at} />
       <${Workers} name=${name} />
       <${Settings} at=${at} />`}

@@ -1,8 +1,9 @@
 package io.gokafka.transport.grpc.server;
 
-import io.gokafka.api.request.Fetch;
+import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.Response;
-import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.storage.LogSlice;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /**
@@ -11,38 +12,25 @@ import io.grpc.stub.ServerCallStreamObserver;
  */
 final class AnswerMemory implements AutoCloseable {
     private final Runnable closeSlices;
-    private final MemoryBudget.Share share;
+    private final Reservation share;
     private final long bytes;
     private boolean handedOver;
 
-    private AnswerMemory(Runnable closeSlices, MemoryBudget.Share share, long bytes) {
+    private AnswerMemory(Runnable closeSlices, Reservation share, long bytes) {
         this.closeSlices = closeSlices;
         this.share = share;
         this.bytes = bytes;
     }
 
     /** Takes the memory of an answer; closes the answer if there is none. */
-    static AnswerMemory of(Response answer, MemoryBudget budget) throws InterruptedException {
-        if (answer instanceof ShareFetch.Result shared) {
-            long bytes = shared.partitions().stream()
-                    .mapToLong(p -> p.records().size())
-                    .sum();
-            return new AnswerMemory(() -> {}, budget.take(bytes), bytes);
-        }
-        if (!(answer instanceof Fetch.Result fetched)) {
-            return new AnswerMemory(() -> {}, budget.take(0), 0);
-        }
+    static AnswerMemory of(Response answer, MemoryBudget budget) {
+        long bytes = answer.slices().stream().mapToLong(LogSlice::size).sum();
         try {
-            long bytes = size(fetched);
-            return new AnswerMemory(fetched::close, budget.take(bytes), bytes);
-        } catch (InterruptedException | RuntimeException e) {
-            fetched.close();
+            return new AnswerMemory(answer::closeSlices, budget.reserve(bytes), bytes);
+        } catch (RuntimeException e) {
+            answer.closeSlices();
             throw e;
         }
-    }
-
-    private static long size(Fetch.Result fetched) {
-        return fetched.partitions().stream().mapToLong(p -> p.records().size()).sum();
     }
 
     /** Hands the share over to the call: it is given back when that is over, however it ends. */

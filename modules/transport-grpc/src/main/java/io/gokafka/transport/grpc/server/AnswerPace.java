@@ -1,5 +1,6 @@
 package io.gokafka.transport.grpc.server;
 
+import io.gokafka.api.memory.MemoryBudget;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.ServerTransportFilter;
@@ -46,7 +47,7 @@ final class AnswerPace {
 
     /** The most bytes of the next answer, of which a quarter of what is left may be taken; a single larger batch is sent nevertheless. */
     int limit(MemoryBudget answers) {
-        return Math.min(limit, Math.max(LEAST, answers.available() / 4));
+        return (int) Math.min(limit, Math.max(LEAST, answers.available() / 4));
     }
 
     /** The client has taken an answer, or has given it up, after so long. */

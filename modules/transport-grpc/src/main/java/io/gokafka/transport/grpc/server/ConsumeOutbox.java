@@ -1,5 +1,6 @@
 package io.gokafka.transport.grpc.server;
 
+import io.gokafka.api.memory.Reservation;
 import io.gokafka.transport.grpc.proto.ConsumeResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
@@ -20,7 +21,7 @@ final class ConsumeOutbox implements ConsumeSink, AutoCloseable {
     private final ConsumeGate gate;
     private final Limits limits;
     private final int maxBytes;
-    private Optional<MemoryBudget.Share> memory = Optional.empty();
+    private Optional<Reservation> memory = Optional.empty();
     private int room;
 
     ConsumeOutbox(StreamObserver<ConsumeResponse> call, ConsumeGate gate, Limits limits, int maxBytes) {
@@ -33,7 +34,7 @@ final class ConsumeOutbox implements ConsumeSink, AutoCloseable {
     @Override
     public int room() throws InterruptedException {
         if (room == 0) {
-            memory = limits.messages().takeSpare(maxBytes);
+            memory = limits.messages().reserveSpare(maxBytes);
             room = memory.isPresent() ? maxBytes : Math.min(maxBytes, SMALL);
         }
         return room;
@@ -52,13 +53,13 @@ final class ConsumeOutbox implements ConsumeSink, AutoCloseable {
     private void makeRoom(int bytes) throws InterruptedException {
         if (bytes > Math.max(LARGE, 2L * room)) { // lengths and tags make any message a little larger
             close();
-            memory = Optional.of(limits.messages().take(bytes));
+            memory = Optional.of(limits.messages().reserve(bytes));
             room = bytes;
         }
     }
 
     @Override
     public void close() {
-        memory.ifPresent(MemoryBudget.Share::close);
+        memory.ifPresent(Reservation::close);
     }
 }

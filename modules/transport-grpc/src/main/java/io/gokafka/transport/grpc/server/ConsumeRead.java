@@ -1,9 +1,12 @@
 package io.gokafka.transport.grpc.server;
 
+import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.AbortedBatches;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.transport.grpc.proto.ConsumeResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 
 /**
  * What a poll of a consume stream brought, in memory, and the memory that was taken for it and for what it unfolds to. Closed before
@@ -13,22 +16,23 @@ import java.nio.ByteBuffer;
  * @param batches the bytes of that
  * @param memory what was taken
  */
-record ConsumeRead(Fetch.PartitionResult polled, ByteBuffer batches, MemoryBudget.Share memory)
-        implements AutoCloseable {
+record ConsumeRead(Fetch.PartitionResult polled, ByteBuffer batches, Reservation memory) implements AutoCloseable {
+    /** Longer than for a request, as a stream has its turn in any case. */
+    private static final Duration MEMORY_TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * Reads, when there is memory for it, and closes the answer in any case.
      *
      * @param unfolding what a batch may need beside its own bytes
      */
-    static ConsumeRead of(Fetch.Result answer, MemoryBudget budget, int unfolding) throws InterruptedException {
+    static ConsumeRead of(Fetch.Result answer, MemoryBudget budget, int unfolding) {
         try (answer) {
             Fetch.PartitionResult polled = answer.partitions().getFirst();
             if (polled.failure().isPresent()) {
                 throw polled.failure().get().toException();
             }
             int size = polled.records().size();
-            MemoryBudget.Share memory = budget.take(size == 0 ? 0 : (long) size + unfolding);
+            Reservation memory = budget.reserve(size == 0 ? 0 : (long) size + unfolding, MEMORY_TIMEOUT);
             try {
                 return new ConsumeRead(polled, polled.records().toBuffer(), memory);
             } catch (RuntimeException e) {

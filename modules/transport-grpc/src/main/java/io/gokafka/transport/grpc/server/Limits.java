@@ -1,6 +1,7 @@
 package io.gokafka.transport.grpc.server;
 
-import java.time.Duration;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 
 /**
  * What all calls of a listener share.
@@ -24,21 +25,15 @@ record Limits(
     /** What a message has beside its batch: names, tags, lengths. */
     private static final int ENVELOPE = 64 << 10;
 
-    /** How long a request waits for memory before it is refused. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-    /** The same for a stream that reads: longer, as it has its turn in any case. */
-    private static final Duration PATIENCE_TO_READ = Duration.ofSeconds(30);
-
     static Limits of(ServerSettings settings, int maxRequestBytes) {
         int bytes = settings.maxInFlightBytes();
         int messageBytes = (int) Math.min((long) maxRequestBytes + ENVELOPE, Integer.MAX_VALUE - 8);
         return new Limits(
                 new ReceiveBudget(bytes, messageBytes, System::nanoTime),
-                new MemoryBudget(bytes, PATIENCE),
-                new MemoryBudget(bytes, PATIENCE),
-                new MemoryBudget(bytes, PATIENCE_TO_READ),
-                new MemoryBudget(bytes, PATIENCE),
+                MemoryAccount.HEAP.separate("grpc-requests", bytes),
+                MemoryAccount.HEAP.pooled("grpc-answers", bytes),
+                MemoryAccount.HEAP.pooled("grpc-stream-reads", bytes),
+                MemoryAccount.HEAP.pooled("grpc-stream-messages", bytes),
                 messageBytes,
                 settings.maxFetchBytes());
     }

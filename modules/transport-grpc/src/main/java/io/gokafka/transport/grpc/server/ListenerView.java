@@ -33,8 +33,8 @@ record ListenerView(Requests broker, String endpoint) implements Requests {
         var _ = asked.whenComplete((response, fault) -> {
             if (fault != null) {
                 answer.completeExceptionally(translate(fault));
-            } else if (!answer.complete((R) translate(response)) && response instanceof Fetch.Result unwanted) {
-                unwanted.close();
+            } else if (!answer.complete((R) translate(response))) {
+                response.closeSlices();
             }
         });
         return answer;

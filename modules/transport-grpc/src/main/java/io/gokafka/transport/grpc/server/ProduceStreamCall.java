@@ -1,5 +1,7 @@
 package io.gokafka.transport.grpc.server;
 
+import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Produce;
@@ -67,15 +69,15 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
         if (!accept()) {
             return; // the stream's end tells the client that nothing was done
         }
-        MemoryBudget.@Nullable Share share = null;
+        Reservation share = null;
         try {
-            share = memory.take(message.getSerializedSize());
-            MemoryBudget.Share held = share;
+            share = memory.reserve(message.getSerializedSize());
+            Reservation held = share;
             var _ = broker.submit(read(message), caller).whenComplete((result, error) -> {
                 held.close();
                 answered(answer(message.getCorrelation(), result, error));
             });
-        } catch (InterruptedException | RuntimeException e) {
+        } catch (RuntimeException e) {
             if (share != null) {
                 share.close();
             }

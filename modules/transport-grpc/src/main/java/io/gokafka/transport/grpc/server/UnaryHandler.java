@@ -1,6 +1,7 @@
 package io.gokafka.transport.grpc.server;
 
 import com.google.protobuf.Message;
+import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
@@ -45,7 +46,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
     public void invoke(Q message, StreamObserver<A> observer) {
         ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
         call.setOnCancelHandler(() -> {}); // an answer that no one waits for is dropped rather than refused
-        try (MemoryBudget.Share _ = limits.requests().take(weight(message))) {
+        try (Reservation _ = limits.requests().reserve(weight(message))) {
             CurrentCall.get().bytes().takenOver();
             if (drain.hasBegun()) {
                 throw Drain.FAILURE.toException();

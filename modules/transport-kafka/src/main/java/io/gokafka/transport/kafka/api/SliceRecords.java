@@ -1,8 +1,10 @@
 package io.gokafka.transport.kafka.api;
 
 import io.gokafka.api.storage.LogSlice;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -28,9 +30,18 @@ public record SliceRecords(LogSlice slice) implements BaseRecords {
 
     /** Closes all slices of an answer; answers of most APIs have none. */
     public static void closeAll(ApiMessage answer) {
+        recordsOf(answer).forEach(SliceRecords::close);
+    }
+
+    private static List<BaseRecords> recordsOf(ApiMessage answer) {
+        List<BaseRecords> all = new ArrayList<>();
         if (answer instanceof FetchResponseData fetched) {
-            fetched.responses().forEach(topic -> topic.partitions().forEach(partition -> close(partition.records())));
+            fetched.responses().forEach(topic -> topic.partitions().forEach(partition -> all.add(partition.records())));
+        } else if (answer instanceof ShareFetchResponseData acquired) {
+            acquired.responses()
+                    .forEach(topic -> topic.partitions().forEach(partition -> all.add(partition.records())));
         }
+        return all;
     }
 
     /** Closes all slices of an answer, and takes them out of it. The client asks for the same offsets again. */
@@ -51,12 +62,8 @@ public record SliceRecords(LogSlice slice) implements BaseRecords {
     /** How many bytes of an answer are in slices. */
     public static int bytes(ApiMessage answer) {
         int bytes = 0;
-        if (answer instanceof FetchResponseData fetched) {
-            for (FetchResponseData.FetchableTopicResponse topic : fetched.responses()) {
-                for (FetchResponseData.PartitionData partition : topic.partitions()) {
-                    bytes += partition.records() instanceof SliceRecords records ? records.sizeInBytes() : 0;
-                }
-            }
+        for (BaseRecords records : recordsOf(answer)) {
+            bytes += records instanceof SliceRecords slice ? slice.sizeInBytes() : 0;
         }
         return bytes;
     }

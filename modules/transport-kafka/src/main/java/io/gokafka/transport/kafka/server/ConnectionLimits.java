@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
  */
 record ConnectionLimits(
         FrameLimits frames,
-        MemoryBudget memory,
-        MemoryBudget memoryWithoutRights,
+        RequestMemory memory,
+        RequestMemory memoryWithoutRights,
         StrangersLog strangers,
         Signpost signpost,
         LongSupplier nanos) {}

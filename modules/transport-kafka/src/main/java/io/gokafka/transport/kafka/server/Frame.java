@@ -10,4 +10,4 @@ import java.nio.ByteBuffer;
  * @param bytes header and body, without the size in front
  * @param memory what it takes of the budget
  */
-record Frame(Api<?> api, ByteBuffer bytes, MemoryBudget.Share memory) {}
+record Frame(Api<?> api, ByteBuffer bytes, RequestMemory.Share memory) {}

@@ -35,7 +35,7 @@ final class FrameReader {
 
     private final ReadableByteChannel channel;
     private final FrameLimits limits;
-    private final MemoryBudget shared;
+    private final RequestMemory shared;
     private final Progress progress;
     private final Runnable cutOff;
     private final LinkSpeed speed = new LinkSpeed();
@@ -43,7 +43,7 @@ final class FrameReader {
 
     /** @param cutOff ends the connection when its slow request keeps others waiting */
     FrameReader(
-            ReadableByteChannel channel, FrameLimits limits, MemoryBudget budget, Progress progress, Runnable cutOff) {
+            ReadableByteChannel channel, FrameLimits limits, RequestMemory budget, Progress progress, Runnable cutOff) {
         this.channel = channel;
         this.limits = limits;
         this.shared = budget;
@@ -72,7 +72,7 @@ final class FrameReader {
     }
 
     /** After {@link #awaitNext}: as {@link #next()}, with the memory of the given budget. */
-    @Nullable Frame next(MemoryBudget budget) throws IOException, InterruptedException {
+    @Nullable Frame next(RequestMemory budget) throws IOException, InterruptedException {
         int size = ahead.getInt();
         Api<?> api = limits.check(size, ahead.getShort(ahead.position()));
         long weight = FrameLimits.weight(api, size);
@@ -129,10 +129,10 @@ final class FrameReader {
     }
 
     /** The first bytes tell whether the whole comes at once, or is to wait for its turn. */
-    private @Nullable Frame begin(Api<?> api, int size, long weight, MemoryBudget budget)
+    private @Nullable Frame begin(Api<?> api, int size, long weight, RequestMemory budget)
             throws IOException, InterruptedException {
         ByteBuffer beginning = ByteBuffer.allocate(BEGINNING);
-        try (MemoryBudget.Share _ = take(budget, BEGINNING)) {
+        try (RequestMemory.Share _ = take(budget, BEGINNING)) {
             if (!fill(beginning)) {
                 return null;
             }
@@ -147,9 +147,9 @@ final class FrameReader {
                 budget.isAtOnce(weight, expected) ? take(budget, weight) : takeInTurn(budget, weight, expected));
     }
 
-    private MemoryBudget.Share take(MemoryBudget budget, long weight) throws InterruptedException {
+    private RequestMemory.Share take(RequestMemory budget, long weight) throws InterruptedException {
         progress.waitingForMemory(true);
-        MemoryBudget.Share memory = budget.take(weight);
+        RequestMemory.Share memory = budget.take(weight);
         progress.waitingForMemory(false);
         if (weight > 0) {
             progress.keepsMemory(true);
@@ -157,15 +157,15 @@ final class FrameReader {
         return memory;
     }
 
-    private MemoryBudget.Share takeInTurn(MemoryBudget budget, long weight, Duration expected)
+    private RequestMemory.Share takeInTurn(RequestMemory budget, long weight, Duration expected)
             throws InterruptedException {
         progress.waitingForMemory(true);
-        MemoryBudget.Share memory = budget.takeInTurn(weight, expected, cutOff);
+        RequestMemory.Share memory = budget.takeInTurn(weight, expected, cutOff);
         progress.waitingForMemory(false);
         return memory;
     }
 
-    private @Nullable Frame fill(Api<?> api, ByteBuffer beginning, int size, MemoryBudget.Share memory)
+    private @Nullable Frame fill(Api<?> api, ByteBuffer beginning, int size, RequestMemory.Share memory)
             throws IOException {
         Frame frame = null;
         try {

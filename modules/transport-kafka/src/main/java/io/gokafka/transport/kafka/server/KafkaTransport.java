@@ -53,8 +53,8 @@ public final class KafkaTransport implements Transport {
         FileDescriptors.openClassesOf(KafkaTransport.class);
         ConnectionLimits limits = new ConnectionLimits(
                 new FrameLimits(apis, maxRequestBytes),
-                new MemoryBudget(settings.maxInFlightBytes(), System::nanoTime),
-                new MemoryBudget(4 * PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS, System::nanoTime),
+                new RequestMemory(settings.maxInFlightBytes(), System::nanoTime),
+                new RequestMemory(4 * PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS, System::nanoTime),
                 new StrangersLog(System::nanoTime, BETWEEN_LINES),
                 new Signpost(broker, settings.grpc(), System::nanoTime),
                 System::nanoTime);

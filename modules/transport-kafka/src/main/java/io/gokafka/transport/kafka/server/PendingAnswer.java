@@ -28,7 +28,7 @@ record PendingAnswer(
         BooleanSupplier isLast,
         CompletableFuture<? extends ApiMessage> answer,
         Consumer<ApiMessage> beforeSending,
-        MemoryBudget.Share memory) {
+        RequestMemory.Share memory) {
 
     /** Nobody will send the answer. */
     void drop() {

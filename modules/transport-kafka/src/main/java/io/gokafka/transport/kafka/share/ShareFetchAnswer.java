@@ -1,7 +1,7 @@
 package io.gokafka.transport.kafka.share;
 
 import io.gokafka.api.request.ShareFetch;
-import io.gokafka.api.storage.LogSlice;
+import io.gokafka.transport.kafka.api.SliceRecords;
 import io.gokafka.transport.kafka.log.LeaderHints;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class ShareFetchAnswer {
     private static PartitionData partition(ShareFetch.PartitionResult result, LeaderHints.Leader leader) {
         PartitionData data = new PartitionData()
                 .setPartitionIndex(result.partition().partition())
-                .setRecords(records(result.records()));
+                .setRecords(result.records().size() == 0 ? MemoryRecords.EMPTY : new SliceRecords(result.records()));
         data.currentLeader().setLeaderId(leader.node()).setLeaderEpoch(leader.epoch());
         result.failure()
                 .ifPresent(failure -> data.setErrorCode(
@@ -63,12 +63,5 @@ final class ShareFetchAnswer {
                                 .setLastOffset(range.lastOffset())
                                 .setDeliveryCount((short) range.deliveryCount())));
         return data;
-    }
-
-    /** The batches are in memory already, so the whole answer goes out with one system call. */
-    private static MemoryRecords records(LogSlice slice) {
-        try (slice) {
-            return slice.size() == 0 ? MemoryRecords.EMPTY : MemoryRecords.readableRecords(slice.toBuffer());
-        }
     }
 }

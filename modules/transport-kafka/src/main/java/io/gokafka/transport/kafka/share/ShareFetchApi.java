@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Acknowledges and acquires records of a share group. The session that a connection has opened is closed with the connection, which releases the
@@ -93,9 +94,12 @@ final class ShareFetchApi implements Api<ShareFetchRequestData> {
                     }
                     return refusal(failure, request);
                 });
-        var _ = answer.whenComplete((_, _) -> {
+        var _ = answer.whenComplete((response, _) -> {
             if (answer.isCancelled()) {
                 fetching.cancel(true);
+            }
+            if (response == null || response.errorCode() != Errors.NONE.code()) {
+                var _ = fetching.thenAccept(ShareFetch.Result::closeSlices);
             }
         });
         return answer;

@@ -145,6 +145,6 @@ class NewConnectionsTest {
         ByteBuffer bytes = ByteBuffer.allocate(100)
                 .putShort(8, (short) clientId.length())
                 .put(10, clientId.getBytes(StandardCharsets.UTF_8));
-        return new Frame(api, bytes, new MemoryBudget(1 << 20, () -> 0).take(0));
+        return new Frame(api, bytes, new RequestMemory(1 << 20, () -> 0).take(0));
     }
 }

@@ -131,7 +131,7 @@ class KafkaRequestFuzzTest {
         FrameReader frames = new FrameReader(
                 Channels.newChannel(new ByteArrayInputStream(stream)),
                 new FrameLimits(apis, MAX_REQUEST_BYTES),
-                new MemoryBudget(64 << 20, () -> 0),
+                new RequestMemory(64 << 20, () -> 0),
                 new Progress(() -> 0),
                 () -> {});
         Frame frame = frames.next();

@@ -5,6 +5,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.config.ConsumerTimes.Range;
+import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import java.time.Duration;
 import java.util.Arrays;
@@ -112,7 +113,7 @@ public enum GroupConfig {
      */
     public static void check(Map<String, String> configs, ConsumerTimes times) {
         configs.forEach((key, value) -> {
-            if (ShareGroupSetting.find(key).isEmpty()) {
+            if (ShareGroupSetting.find(key).isEmpty() && !key.equals(DeadLetterOwner.KEY)) {
                 named(key).check(value, times);
             }
         });

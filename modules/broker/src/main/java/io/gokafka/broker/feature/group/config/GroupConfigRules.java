@@ -1,6 +1,8 @@
 package io.gokafka.broker.feature.group.config;
 
+import io.gokafka.api.record.DeadLetter;
 import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.metadata.SettingRules;
@@ -19,6 +21,8 @@ public record GroupConfigRules(ConsumerTimes times, ShareSettings share, Feature
     public void checkName(String name) {
         if (ShareGroupSetting.find(name).isPresent()) {
             level.require(FeatureLevel.QUEUES, "settings of share groups");
+        } else if (name.equals(DeadLetterOwner.KEY)) {
+            level.require(FeatureLevel.BROKER_CONFIGS, "owners of dead letters");
         } else {
             var _ = GroupConfig.named(name);
         }
@@ -28,5 +32,12 @@ public record GroupConfigRules(ConsumerTimes times, ShareSettings share, Feature
     public void check(Map<String, String> settings) {
         GroupConfig.check(settings, times);
         share.check(settings);
+    }
+
+    @Override
+    public void removeOrphans(Map<String, String> settings) {
+        if (!settings.containsKey(DeadLetter.TOPIC_SETTING)) {
+            settings.remove(DeadLetterOwner.KEY);
+        }
     }
 }

@@ -13,7 +13,6 @@ import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.ClusterRecord.LinkDeleted;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
-import io.gokafka.broker.metadata.ClusterRecord.TopicConfigured;
 import io.gokafka.broker.metadata.ClusterRecord.TopicDeleted;
 import io.gokafka.broker.metadata.CopyState;
 import io.gokafka.broker.metadata.DelayRules;
@@ -252,7 +251,7 @@ final class LinkDecisions {
     }
 
     /** Gives a copy the settings of its source. Settings that links do not follow stay. */
-    static List<ClusterRecord> configure(ClusterImage image, UUID id, Map<String, String> followed) {
+    static List<ClusterRecord> configure(ClusterImage image, UUID id, Map<String, String> followed, long now) {
         Optional<ClusterImage.Topic> topic = image.topic(id);
         if (topic.isEmpty()
                 || image.links()
@@ -269,6 +268,6 @@ final class LinkDecisions {
         }
         TopicConfig.check(configs, true);
         DelayRules.check(configs, image.level());
-        return List.of(new TopicConfigured(id, configs));
+        return DelayRules.configure(topic.get(), configs, image.level(), now);
     }
 }

@@ -135,7 +135,7 @@ final class LinkRunner implements AutoCloseable {
 
     private void follow(LinkSet link) throws InterruptedException {
         listProblem = attempt(link, open -> {
-            topicProblems = new TopicFollower(cluster).follow(link, open, _ -> true);
+            topicProblems = new TopicFollower(cluster, InstantSource.system()).follow(link, open, _ -> true);
             return "";
         });
         List<CopySet> topics = cluster.image().links().copiesOf(id);

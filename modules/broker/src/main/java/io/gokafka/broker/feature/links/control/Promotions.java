@@ -9,6 +9,7 @@ import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceLogs;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.CopyState;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -116,7 +117,8 @@ final class Promotions {
     private List<LinkDecisions.Step> finish(LinkSet link, Source open, List<Copy> ready) throws InterruptedException {
         // New partitions of the source drop the step, because the topic grows here first.
         Set<String> names = ready.stream().map(Copy::name).collect(Collectors.toSet());
-        Map<String, String> problems = new TopicFollower(cluster).follow(link, open, names::contains);
+        Map<String, String> problems =
+                new TopicFollower(cluster, InstantSource.system()).follow(link, open, names::contains);
         OffsetCopier.Report report = offsets.copy(link, open, ready, true);
         List<LinkDecisions.Step> steps = new ArrayList<>();
         for (Copy copy : level(open, ready)) {

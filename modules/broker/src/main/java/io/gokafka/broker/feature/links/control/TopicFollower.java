@@ -10,6 +10,7 @@ import io.gokafka.api.source.SourceTopics;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Creates the copies of a link's topics, and gives them the partitions and the settings that the source has. For the metadata's leader. */
-record TopicFollower(ClusterCalls cluster) {
+record TopicFollower(ClusterCalls cluster, InstantSource clock) {
     private static final System.Logger LOG = System.getLogger(TopicFollower.class.getName());
 
     /**
@@ -95,8 +96,9 @@ record TopicFollower(ClusterCalls cluster) {
             var _ = ClusterCalls.committed(cluster.kernel().metadata().growCopy(copy.id(), topic.partitions()));
         }
         Map<String, String> followed = CopiedSettings.of(settings).followed();
-        if (!LinkDecisions.configure(cluster.image(), copy.id(), followed).isEmpty()) {
-            cluster.change(image -> LinkDecisions.configure(image, copy.id(), followed));
+        if (!LinkDecisions.configure(cluster.image(), copy.id(), followed, clock.millis())
+                .isEmpty()) {
+            cluster.change(image -> LinkDecisions.configure(image, copy.id(), followed, clock.millis()));
         }
     }
 }

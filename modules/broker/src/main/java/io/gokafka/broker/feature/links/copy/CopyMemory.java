@@ -1,10 +1,11 @@
 package io.gokafka.broker.feature.links.copy;
 
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Bounds the batches that all links of a broker hold. Half of the memory is for batches that wait for their commit. The readers share a quarter for
@@ -16,10 +17,11 @@ final class CopyMemory {
     private static final int LEAST_FETCH = 64 << 10;
 
     private final long total;
-    private final AtomicLong uncommitted = new AtomicLong();
+    private final MemoryBudget uncommitted;
 
     CopyMemory(long total) {
         this.total = total;
+        this.uncommitted = MemoryAccount.HEAP.pooled("links", total);
     }
 
     /** An eighth of the heap, and at most 128 MiB. */
@@ -29,7 +31,7 @@ final class CopyMemory {
 
     /** Whether a link may fetch. */
     boolean hasRoom() {
-        return uncommitted.get() < total / 2;
+        return uncommitted.used() < total / 2 && uncommitted.available() > 0;
     }
 
     /** With so many uncommitted bytes a partition fetches no more, so a partition that cannot commit leaves room for the others. */
@@ -39,15 +41,15 @@ final class CopyMemory {
 
     /** What the reader of one of so many links may have under way. */
     int fetchBytes(int links) {
-        return (int) Math.max(LEAST_FETCH, total / 4 / Math.max(2, links));
+        return (int) Math.max(LEAST_FETCH, Math.min(total / 4, uncommitted.available()) / Math.max(2, links));
     }
 
     void take(long bytes) {
-        uncommitted.addAndGet(bytes);
+        uncommitted.add(bytes);
     }
 
     void giveBack(long bytes) {
-        uncommitted.addAndGet(-bytes);
+        uncommitted.giveBack(bytes);
     }
 
     /** The batches in a buffer of their own. A slice of a large answer would keep the whole answer in memory, and count only for its own size. */

@@ -1,8 +1,9 @@
 package io.gokafka.broker.feature.links.copy;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.source.Fetched;
@@ -10,9 +11,10 @@ import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceLogs;
 import io.gokafka.api.source.SourceReader;
-import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.metadata.LinkSource;
+import io.gokafka.broker.partition.LoadedBatches;
 import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.partition.StoredBatches;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -22,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a part of a copy and of its source, and has both compared. One comparison runs at a time, to bound the memory.
@@ -39,6 +42,7 @@ final class CopyVerifier {
 
     private final CopyServices services;
     private final Semaphore turn = new Semaphore(1, true);
+    private final MemoryBudget memory = MemoryAccount.HEAP.pooled("link-checks", READ_BYTES);
 
     CopyVerifier(CopyServices services) {
         this.services = services;
@@ -71,6 +75,7 @@ final class CopyVerifier {
         private final long end;
 
         private long offset;
+        private @Nullable LoadedBatches loaded;
 
         Step(Partition partition, SourceReader reader, UUID sourceTopic, long fromOffset) {
             this.partition = partition;
@@ -139,6 +144,8 @@ final class CopyVerifier {
                     throw e;
                 }
                 offset = start; // the records were deleted meanwhile
+            } finally {
+                releasePiece();
             }
         }
 
@@ -152,11 +159,20 @@ final class CopyVerifier {
                     .iterator();
         }
 
+        private void releasePiece() {
+            if (loaded != null) {
+                loaded.close();
+                loaded = null;
+            }
+        }
+
         private List<RecordBatch> readHere(long from, long to) {
             List<RecordBatch> piece = new ArrayList<>();
             if (from < to) {
-                try (LogSlice slice = partition.reader().readIgnoringDelay(from, READ_BYTES)) {
-                    RecordBatches.in(slice.toBuffer()).forEach(piece::add);
+                releasePiece();
+                try (StoredBatches stored = partition.reader().findIgnoringDelay(from, READ_BYTES)) {
+                    loaded = stored.load(memory);
+                    loaded.batches().forEach(piece::add);
                 }
             }
             piece.removeIf(batch -> batch.baseOffset() >= to);

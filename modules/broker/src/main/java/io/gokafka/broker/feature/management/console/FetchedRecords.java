@@ -1,27 +1,39 @@
 package io.gokafka.broker.feature.management.console;
 
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.api.memory.Reservation;
+import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.AbortedBatches;
 import io.gokafka.api.request.Fetch;
-import java.nio.ByteBuffer;
+import io.gokafka.broker.partition.LoadedBatches;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** The records of one fetch, forward or backward. A batch is decompressed when its turn comes. All methods are CPU work. For one thread. */
-final class FetchedRecords {
+/** The records of one fetch, forward or backward. A batch is decompressed when its turn comes. {@link #next} is CPU work. For one thread. */
+final class FetchedRecords implements AutoCloseable {
+    /** A record is in its batch, decoded, and searched as text. */
+    private static final int COPIES = 3;
+
     private static final int MAX_UNPACKED_BYTES = 32 << 20;
+
+    private static final MemoryBudget READS = MemoryAccount.HEAP.pooled("console", MemoryAccount.HEAP.partOfHeap(16));
+    private static final MemoryBudget UNPACKED =
+            MemoryAccount.HEAP.pooled("console-decompression", MemoryAccount.HEAP.partOfHeap(8));
 
     /** A batch can be read only forward. So many of its records are kept to go backward, and a later fetch gets the others. */
     private static final int MOST_REVERSED = 20_000;
 
     private final Deque<RecordBatch> batches = new ArrayDeque<>();
+    private final LoadedBatches loaded;
+    private final Reservation unpacked;
     private final boolean isBackward;
     private final long before;
     private long lowest;
@@ -29,18 +41,31 @@ final class FetchedRecords {
     private Iterator<RawRecord> records = Collections.emptyIterator();
 
     /**
-     * Takes the answer to a fetch.
+     * Takes the answer to a fetch. Waits for memory, so the caller is a virtual thread.
      *
      * @param from the offset that was fetched
      * @param cursor forward, the records from this offset on are wanted; backward, those before it
      */
-    FetchedRecords(Fetch.PartitionResult read, ByteBuffer bytes, long from, long cursor, boolean isBackward) {
+    static FetchedRecords of(Fetch.PartitionResult read, long from, long cursor, boolean isBackward) {
+        LoadedBatches loaded = LoadedBatches.of(
+                read.records(), READS.reserve((long) COPIES * read.records().size()));
+        try {
+            return new FetchedRecords(read, loaded, from, cursor, isBackward);
+        } catch (RuntimeException e) {
+            loaded.close();
+            throw e;
+        }
+    }
+
+    private FetchedRecords(
+            Fetch.PartitionResult read, LoadedBatches loaded, long from, long cursor, boolean isBackward) {
+        this.loaded = loaded;
         this.isBackward = isBackward;
         before = isBackward ? cursor : Long.MAX_VALUE;
         reached = from;
         long first = from;
         AbortedBatches aborted = new AbortedBatches(read.aborted());
-        for (RecordBatch batch : RecordBatches.in(bytes)) {
+        for (RecordBatch batch : loaded.batches()) {
             if (!aborted.contains(batch) && !batch.isControl() && batch.baseOffset() < before) {
                 batches.add(batch);
             }
@@ -50,6 +75,8 @@ final class FetchedRecords {
             }
         }
         lowest = isBackward ? Math.max(first, read.logStartOffset()) : cursor;
+        boolean isCompressed = batches.stream().anyMatch(batch -> batch.compression() != Compression.NONE);
+        unpacked = UNPACKED.reserve(isCompressed ? MAX_UNPACKED_BYTES : 0);
     }
 
     /** The offset after the last batch of the fetch. */
@@ -93,5 +120,11 @@ final class FetchedRecords {
             }
         }
         return last.descendingIterator();
+    }
+
+    @Override
+    public void close() {
+        unpacked.close();
+        loaded.close();
     }
 }

@@ -9,7 +9,6 @@ import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.CpuThreads;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,14 +114,14 @@ final class PartitionScan {
             }
             start = read.logStartOffset();
             end = query.isolation() == Isolation.READ_COMMITTED ? read.lastStableOffset() : read.highWatermark();
-            ByteBuffer batches = read.records().toBuffer();
-            FetchedRecords records = compute(() -> new FetchedRecords(read, batches, from, offset, query.isBackward()));
-            if (query.isBackward() && records.reached() < Math.min(offset, end)) {
-                narrow(from, records.reached());
-                return records.reached() == from; // the leader has held the records back, so the cursor stays
+            try (FetchedRecords records = FetchedRecords.of(read, from, offset, query.isBackward())) {
+                if (query.isBackward() && records.reached() < Math.min(offset, end)) {
+                    narrow(from, records.reached());
+                    return records.reached() == from; // the leader has held the records back, so the cursor stays
+                }
+                take(records);
+                return true;
             }
-            take(records);
-            return true;
         }
     }
 
@@ -152,7 +151,7 @@ final class PartitionScan {
         Optional<Record> waiting = compute(() -> take(records.next(), records, until));
         while (waiting.isPresent()) {
             Record record = waiting.get();
-            decoder.load(record, this::compute);
+            decoder.load(query.shown().apply(record).orElseThrow(), this::compute);
             waiting = compute(() -> take(record, records, until));
         }
     }
@@ -160,14 +159,11 @@ final class PartitionScan {
     /** Stops at a record whose schema has to be fetched, and returns that record. */
     private Optional<Record> take(@Nullable Record first, FetchedRecords records, long until) {
         for (Record record = first; record != null; record = records.next()) {
-            if (!decoder.isLoaded(record)) {
+            Optional<Record> shown = query.shown().apply(record);
+            if (shown.isPresent() && !decoder.isLoaded(shown.get())) {
                 return Optional.of(record);
             }
-            RecordDecoder.Content key = decoder.content(record.key());
-            RecordDecoder.Content value = decoder.content(record.value());
-            if (query.search().test(key::text, value::text, record.headers())) {
-                found.add(RecordView.of(partition, record, key, value, query.search(), ANSWER_BYTES / query.limit()));
-            }
+            shown.ifPresent(this::search);
             offset = query.isBackward() ? record.offset() : record.offset() + 1;
             if (found.size() == query.limit() || (System.nanoTime() - until > 0 && isLate())) {
                 return Optional.empty();
@@ -175,6 +171,14 @@ final class PartitionScan {
         }
         offset = records.cursorAtEnd();
         return Optional.empty();
+    }
+
+    private void search(Record record) {
+        RecordDecoder.Content key = decoder.content(record.key());
+        RecordDecoder.Content value = decoder.content(record.value());
+        if (query.search().test(key::text, value::text, record.headers())) {
+            found.add(RecordView.of(partition, record, key, value, query.search(), ANSWER_BYTES / query.limit()));
+        }
     }
 
     private <T> T compute(Supplier<T> work) {

@@ -9,6 +9,8 @@ import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.QueueSummary;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
 import io.gokafka.broker.feature.management.survey.Survey;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,8 @@ import java.util.stream.Stream;
 
 /** Share groups. The list is that of the last survey; one group is asked of its coordinator. */
 final class QueueCalls {
-    private record View(String name, GroupState state, int members, QueueSummary figures) {}
+    private record View(
+            String name, GroupState state, int members, QueueSummary figures, Optional<String> deadLetterTopic) {}
 
     private record Partition(String topic, int partition, long startOffset, QueueSummary figures) {}
 
@@ -40,7 +43,14 @@ final class QueueCalls {
 
     static Object describe(Call call) {
         DescribeGroup.Result group = shareGroup(call);
-        return new View(group.name(), group.state(), group.members().size(), sums(call, figures(call)));
+        return new View(
+                group.name(),
+                group.state(),
+                group.members().size(),
+                sums(call, figures(call)),
+                call.has(Right.group(Operation.DESCRIBE_CONFIGS, call.name()))
+                        ? DeadLetterCalls.topicName(call)
+                        : Optional.empty());
     }
 
     static Object partitions(Call call) {
@@ -69,7 +79,7 @@ final class QueueCalls {
         return group;
     }
 
-    private static List<QueueFigures> figures(Call call) {
+    static List<QueueFigures> figures(Call call) {
         return call.ask(new DescribeShareOffsets(call.name(), Optional.empty())).partitions();
     }
 

@@ -54,6 +54,8 @@ final class Routes {
                 Route.of("GET queues/*", SHOWS, QueueCalls::describe),
                 Route.of("GET queues/*/partitions", SHOWS, QueueCalls::partitions),
                 Route.of("GET queues/*/settings", SHOWS, QueueCalls::settings),
+                Route.of("GET queues/*/dead-letters", SHOWS_RECORDS, DeadLetterCalls::list),
+                Route.of("POST queues/*/redrive", CHANGES, DeadLetterCalls::redrive),
                 Route.of("GET users", SHOWS, AccessCalls::users),
                 Route.of("POST users", CHANGES, AccessCalls::createUser),
                 Route.of("PATCH users/*", CHANGES, AccessCalls::changePassword),

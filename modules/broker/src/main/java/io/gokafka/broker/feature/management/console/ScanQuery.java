@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.management.console;
 
+import io.gokafka.api.record.Record;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Isolation;
@@ -8,7 +9,9 @@ import io.gokafka.broker.search.RecordSearch;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * What a call that reads records asks for, except where to begin.
@@ -16,8 +19,15 @@ import java.util.Set;
  * @param limit the most records of the answer
  * @param isBackward whether the records before the cursor are read, the newest first
  * @param isPartial whether a partition that cannot be read is named in the answer, instead of failing the call
+ * @param shown the form in which a record is searched and shown; empty to leave the record out
  */
-record ScanQuery(RecordSearch search, int limit, Isolation isolation, boolean isBackward, boolean isPartial) {
+record ScanQuery(
+        RecordSearch search,
+        int limit,
+        Isolation isolation,
+        boolean isBackward,
+        boolean isPartial,
+        Function<Record, Optional<Record>> shown) {
     /** These failures are not those of one partition. */
     private static final Set<ErrorCode> OF_THE_CALL = EnumSet.of(
             ErrorCode.INVALID_REQUEST,
@@ -38,7 +48,8 @@ record ScanQuery(RecordSearch search, int limit, Isolation isolation, boolean is
                 fields.integer("limit", 1, 200).orElse(50),
                 fields.flag("committed") ? Isolation.READ_COMMITTED : Isolation.READ_UNCOMMITTED,
                 fields.choice("direction", List.of("forward", "backward")).equals("backward"),
-                fields.flag("partial"));
+                fields.flag("partial"),
+                Optional::of);
     }
 
     /** The failure of one partition, for the answer. Throws the refusal when the whole call has to fail. */

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.management.metrics;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
@@ -42,6 +43,7 @@ public record MetricsPage(
         boolean whole = isAsked(parameters, "cluster");
         meters.writeTo(out, denials::hidesTopic);
         ProcessMetrics.writeTo(out);
+        MemoryMetrics.writeTo(MemoryAccount.HEAP, out);
         broker(out);
         schemas.ifPresent(usage -> SchemaMetrics.writeTo(usage, out));
         incidents.writeTo(out);

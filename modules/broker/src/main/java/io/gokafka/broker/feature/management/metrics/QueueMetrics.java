@@ -45,6 +45,15 @@ final class QueueMetrics {
         add(
                 out.gauge("gokafka_queue_dead_pending", "Dead records that are not in the dead-letter topic yet."),
                 QueueSummary::deadPending);
+        add(
+                out.gauge("gokafka_queue_delayed", "Records that the delay of the topic holds back."),
+                QueueSummary::delayed);
+        add(
+                out.counter("gokafka_queue_dropped_total", "Dead records that have no dead letter."),
+                QueueSummary::dropped);
+        add(
+                out.counter("gokafka_queue_expired_total", "Records that were deleted before they were finished."),
+                QueueSummary::expired);
     }
 
     private void add(Exposition family, Function<QueueSummary, OptionalLong> figure) {

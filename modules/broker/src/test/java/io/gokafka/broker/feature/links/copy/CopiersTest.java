@@ -12,6 +12,7 @@ import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.record.FilteredBatch;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.AbortedTransaction;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.transaction.HangingTransactions;
@@ -68,7 +69,9 @@ final class CopiersTest {
             assertEquals(List.of("2:a", far + ":aborted", (far + 10) + ":open"), world.records());
             PartitionReader reader = world.partition().reader();
             assertEquals(far + 10, reader.lastStableOffset());
-            assertEquals(List.of(new AbortedTransaction(7, far)), reader.aborted(far, reader.read(far, 1000)));
+            assertEquals(
+                    List.of(new AbortedTransaction(7, far)),
+                    reader.aborted(far, world.partition().fetch(far, 1000, Isolation.READ_UNCOMMITTED)));
             CopyComparison compared = world.verify();
             assertEquals(Optional.empty(), compared.difference());
             assertEquals(4, compared.batches());

@@ -4,6 +4,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.LinkScope;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeRoom;
@@ -138,7 +139,7 @@ final class CopyWorld implements AutoCloseable {
         PartitionReader reader = partition().reader();
         long start = reader.logStartOffset();
         for (long offset = start; offset < reader.highWatermark(); ) {
-            for (RecordBatch batch : Batches.in(reader.read(offset, 1 << 20))) {
+            for (RecordBatch batch : Batches.in(partition().fetch(offset, 1 << 20, Isolation.READ_UNCOMMITTED))) {
                 batch.records().stream()
                         .filter(record -> !batch.isControl() && record.offset() >= start)
                         .forEach(record -> records.add(record.offset() + ":" + record.valueText()));

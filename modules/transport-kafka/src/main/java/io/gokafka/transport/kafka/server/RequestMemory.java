@@ -1,5 +1,7 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -15,7 +17,7 @@ import java.util.function.LongSupplier;
  *
  * <p>Safe for use by several threads.
  */
-final class MemoryBudget {
+final class RequestMemory {
     /** A request that takes longer to arrive is slow: it must not keep others waiting. */
     private static final Duration AT_ONCE = Duration.ofMillis(500);
 
@@ -23,11 +25,15 @@ final class MemoryBudget {
     private final Semaphore free;
     private final Turns turns;
 
+    /** Shows in the account of the heap what {@link #free} has given out. */
+    private final MemoryBudget budget;
+
     /** @param nanos as {@link System#nanoTime} */
-    MemoryBudget(int capacity, LongSupplier nanos) {
+    RequestMemory(int capacity, LongSupplier nanos) {
         half = capacity / 2;
         free = new Semaphore(capacity, true);
         turns = new Turns(half, nanos);
+        budget = MemoryAccount.HEAP.separate("kafka-requests", capacity);
     }
 
     /** Whether a request can have its memory without a turn. */
@@ -81,6 +87,7 @@ final class MemoryBudget {
         private Share(int bytes, Optional<Turns.Turn> turn) {
             this.bytes = bytes;
             this.turn = turn;
+            budget.add(bytes);
         }
 
         /** How many. */
@@ -97,6 +104,7 @@ final class MemoryBudget {
         @Override
         public void close() {
             if (released.compareAndSet(false, true)) {
+                budget.giveBack(bytes);
                 free.release(bytes);
                 turn.ifPresent(Turns.Turn::close);
             }

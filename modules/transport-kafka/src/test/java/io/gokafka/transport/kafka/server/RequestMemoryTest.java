@@ -12,19 +12,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class MemoryBudgetTest {
+class RequestMemoryTest {
     private static final Set<Thread.State> WAITS = Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
 
-    private final MemoryBudget budget = new MemoryBudget(100, System::nanoTime);
+    private final RequestMemory budget = new RequestMemory(100, System::nanoTime);
 
-    private MemoryBudget.Share take(long bytes) throws InterruptedException {
+    private RequestMemory.Share take(long bytes) throws InterruptedException {
         return budget.isAtOnce(bytes, Duration.ZERO)
                 ? budget.take(bytes)
                 : budget.takeInTurn(bytes, Duration.ZERO, () -> {});
     }
 
-    private CompletableFuture<MemoryBudget.Share> later(long bytes) {
-        CompletableFuture<MemoryBudget.Share> taken = new CompletableFuture<>();
+    private CompletableFuture<RequestMemory.Share> later(long bytes) {
+        CompletableFuture<RequestMemory.Share> taken = new CompletableFuture<>();
         Thread thread = Thread.ofPlatform().daemon().start(() -> {
             try {
                 taken.complete(take(bytes));
@@ -40,9 +40,9 @@ class MemoryBudgetTest {
 
     @Test
     void whoFindsTooLittleWaitsUntilItIsThere() throws Exception {
-        MemoryBudget.Share first = budget.take(40);
-        MemoryBudget.Share other = budget.take(20);
-        CompletableFuture<MemoryBudget.Share> second = later(41);
+        RequestMemory.Share first = budget.take(40);
+        RequestMemory.Share other = budget.take(20);
+        CompletableFuture<RequestMemory.Share> second = later(41);
         assertFalse(second.isDone());
         first.close();
         second.get(20, TimeUnit.SECONDS).close();
@@ -52,10 +52,10 @@ class MemoryBudgetTest {
 
     @Test
     void aLaterOneDoesNotPassAndNothingPassesAlways() throws Exception {
-        MemoryBudget.Share first = budget.take(40);
-        MemoryBudget.Share other = budget.take(20);
-        CompletableFuture<MemoryBudget.Share> more = later(50);
-        CompletableFuture<MemoryBudget.Share> small = later(1);
+        RequestMemory.Share first = budget.take(40);
+        RequestMemory.Share other = budget.take(20);
+        CompletableFuture<RequestMemory.Share> more = later(50);
+        CompletableFuture<RequestMemory.Share> small = later(1);
         assertFalse(small.isDone(), "it came after the other one");
         assertTrue(later(0).isDone());
         first.close();
@@ -66,9 +66,9 @@ class MemoryBudgetTest {
 
     @Test
     void largeOnesComeOneAtATimeAndLeaveHalfToTheOthers() throws Exception {
-        MemoryBudget.Share large = take(Long.MAX_VALUE);
+        RequestMemory.Share large = take(Long.MAX_VALUE);
         assertEquals(50, budget.available());
-        CompletableFuture<MemoryBudget.Share> second = later(51);
+        CompletableFuture<RequestMemory.Share> second = later(51);
         budget.take(50).close();
         assertFalse(second.isDone());
         large.close();
@@ -80,8 +80,8 @@ class MemoryBudgetTest {
     @Test
     void slowOnesTakeHalfAtMostAndTheNextComesWhenOneIsComplete() throws Exception {
         assertFalse(budget.isAtOnce(30, Duration.ofSeconds(1)));
-        MemoryBudget.Share slow = budget.takeInTurn(30, Duration.ofMinutes(1), () -> {});
-        CompletableFuture<MemoryBudget.Share> next = CompletableFuture.supplyAsync(() -> {
+        RequestMemory.Share slow = budget.takeInTurn(30, Duration.ofMinutes(1), () -> {});
+        CompletableFuture<RequestMemory.Share> next = CompletableFuture.supplyAsync(() -> {
             try {
                 return budget.takeInTurn(30, Duration.ofMinutes(1), () -> {});
             } catch (InterruptedException e) {

@@ -1,0 +1,70 @@
+package io.gokafka.distribution.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Dead letters give nobody a right that the ACLs do not give. */
+@ExtendWith(SecureCluster.Shared.class)
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
+class DeadLetterRightsIT {
+    @Test
+    void lettersHaveTheRightsOfTheUserWhoChoseTheirTopic(SecureCluster cluster) throws Exception {
+        String secret = Kafka.name("secret");
+        String group = Kafka.name("queue");
+        String letters = "dlq." + group;
+        String user = cluster.user(group, letters);
+        cluster.gokafka("queues", "create", group, "--topic", secret, "--partitions", "1");
+        cluster.gokafka("acls", "allow", user, "--topic", secret, "--operation", "describe");
+        try (GokafkaClient client = cluster.grpc(cluster.trust().withPassword(user, SecureCluster.PASSWORD))) {
+            assertEquals(
+                    ErrorCode.TOPIC_DENIED,
+                    assertThrows(
+                                    RequestException.class,
+                                    () -> set(client, group, DeadLetter.TOPIC_SETTING, "dlq.foreign"))
+                            .code());
+            assertEquals(
+                    ErrorCode.INVALID_CONFIG,
+                    assertThrows(RequestException.class, () -> set(client, group, "errors.deadletterqueue.owner", ""))
+                            .code());
+            set(client, group, DeadLetter.TOPIC_SETTING, letters);
+        }
+        cluster.gokafka("produce", "--topic", secret, "salary");
+        cluster.gokafka("consume", "--topic", secret, "--queue", group, "--ack", "reject", "--max-messages", "1");
+        String letter = cluster.gokafka(
+                "consume",
+                "--topic",
+                letters,
+                "--format",
+                "headers,value",
+                "--from",
+                "beginning",
+                "--follow",
+                "--max-messages",
+                "1");
+        assertTrue(letter.contains("__dlq.errors.copy.missing=denied"), letter);
+        assertFalse(letter.contains("salary"), letter);
+    }
+
+    private static void set(GokafkaClient client, String group, String name, String value) {
+        client.groups()
+                .alterSettings(
+                        group,
+                        List.of(new AlterTopicConfig.Change(name, AlterTopicConfig.Operation.SET, Optional.of(value))));
+    }
+}

@@ -1,0 +1,5 @@
+/** The account of a broker's heap: the budgets from which the kernel, the features and the plugins take their buffers. */
+@NullMarked
+package io.gokafka.api.memory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,152 @@
+package io.gokafka.api.record;
+
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the headers of a dead letter say (KIP-1191): which share group gave up which record. Immutable.
+ *
+ * @param topicId of the record's topic; empty in letters of Apache Kafka and of earlier versions
+ * @param deliveryCount 0 when the letter does not say it
+ * @param message why the record is dead
+ */
+public record DeadLetter(
+        String group,
+        TopicPartition partition,
+        long offset,
+        Optional<UUID> topicId,
+        int deliveryCount,
+        String message) {
+    /** The topic setting that allows dead letters in a topic. */
+    public static final String TOPIC_SWITCH = "errors.deadletterqueue.group.enable";
+
+    /** The group setting that names the dead-letter topic. */
+    public static final String TOPIC_SETTING = "errors.deadletterqueue.topic.name";
+
+    private static final String PREFIX = "__dlq.errors.";
+    private static final String MOVED = PREFIX + "copy.moved";
+    private static final String KEY = PREFIX + "copy.key";
+    private static final String VALUE = PREFIX + "copy.value";
+    private static final String MISSING = PREFIX + "copy.missing";
+
+    /** Says where a record that was sent back stood at first, so that a worker can tell it from new work. */
+    private static final String ORIGIN = "__dlq.redrive.origin";
+
+    /** Empty for a record that is no dead letter. The last header of a name counts, as the original record may have had such headers. */
+    public static Optional<DeadLetter> of(Record letter) {
+        String topic = text(letter, PREFIX + "topic");
+        String partition = text(letter, PREFIX + "partition");
+        String offset = text(letter, PREFIX + "offset");
+        String count = text(letter, PREFIX + "delivery.count");
+        if (TopicNames.problem(topic).isPresent() || !partition.matches("\\d{1,9}") || !offset.matches("\\d{1,18}")) {
+            return Optional.empty();
+        }
+        return Optional.of(new DeadLetter(
+                text(letter, PREFIX + "group"),
+                new TopicPartition(topic, Integer.parseInt(partition)),
+                Long.parseLong(offset),
+                Optional.of(text(letter, PREFIX + "topic.id"))
+                        .filter(id -> id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"))
+                        .map(UUID::fromString),
+                count.matches("\\d{1,9}") ? Integer.parseInt(count) : 0,
+                text(letter, PREFIX + "message")));
+    }
+
+    /** The key, the value and the headers of the dead record; empty when the letter only points to that record. */
+    public static Optional<Record> copyIn(Record letter) {
+        boolean isMoved = bytes(letter, MOVED) != null;
+        byte[] key = isMoved ? bytes(letter, KEY) : letter.key();
+        byte[] value = isMoved ? bytes(letter, VALUE) : letter.value();
+        return key == null && value == null
+                ? Optional.empty()
+                : Optional.of(new Record(letter.offset(), letter.timestamp(), key, value, ownHeaders(letter)));
+    }
+
+    /** The letter with a copy of the record; {@code now} is in milliseconds since 1970. */
+    public Record withCopy(Record original, long now) {
+        List<Header> headers = ownHeaders(original);
+        headers.addAll(headers());
+        return new Record(0, now, original.key(), original.value(), headers);
+    }
+
+    /** The letter with only headers; {@code missing} says why a copy that the group wants is not there. */
+    public Record withoutCopy(Optional<String> missing, long now) {
+        List<Header> headers = headers();
+        missing.ifPresent(why -> headers.add(Header.of(MISSING, why)));
+        return new Record(0, now, null, null, headers);
+    }
+
+    /** Moves the key and the value of a letter into headers, for a topic that would refuse or delete the letter otherwise. */
+    public static Record moved(Record letter, String why, byte @Nullable [] key, byte @Nullable [] value) {
+        List<Header> headers = new ArrayList<>(letter.headers());
+        headers.addAll(
+                List.of(Header.of(MOVED, why), new Header(KEY, letter.key()), new Header(VALUE, letter.value())));
+        return new Record(letter.offset(), letter.timestamp(), key, value, headers);
+    }
+
+    /** The place of the original record, as {@code orders-0@17}. */
+    public String origin() {
+        return partition + "@" + offset;
+    }
+
+    /**
+     * Whether the record that stands at the letter's place now is the dead one. The topic may have been deleted and created again. Without ids,
+     * a record that is younger than its letter counts as another record.
+     *
+     * @param foundIn the id of the topic that has the record
+     * @param writtenAt the letter's timestamp
+     */
+    public boolean pointsTo(Record found, Optional<UUID> foundIn, long writtenAt) {
+        return found.offset() == offset
+                && (topicId.isPresent() && foundIn.isPresent()
+                        ? topicId.equals(foundIn)
+                        : found.timestamp() <= writtenAt);
+    }
+
+    /** The headers of the new record when the dead record is sent back. */
+    public List<Header> headersForResend(Record dead) {
+        List<Header> headers = ownHeaders(dead);
+        if (bytes(dead, ORIGIN) == null) {
+            headers.add(Header.of(ORIGIN, origin()));
+        }
+        return headers;
+    }
+
+    private List<Header> headers() {
+        List<Header> headers = new ArrayList<>(List.of(
+                Header.of(PREFIX + "topic", partition.topic()),
+                Header.of(PREFIX + "partition", Integer.toString(partition.partition())),
+                Header.of(PREFIX + "offset", Long.toString(offset)),
+                Header.of(PREFIX + "group", group),
+                Header.of(PREFIX + "delivery.count", Integer.toString(deliveryCount)),
+                Header.of(PREFIX + "message", message)));
+        topicId.ifPresent(id -> headers.add(Header.of(PREFIX + "topic.id", id.toString())));
+        return headers;
+    }
+
+    private static List<Header> ownHeaders(Record record) {
+        List<Header> headers = new ArrayList<>(record.headers());
+        headers.removeIf(header -> header.key().startsWith(PREFIX));
+        return headers;
+    }
+
+    private static byte @Nullable [] bytes(Record record, String name) {
+        for (Header header : record.headers().reversed()) {
+            if (header.key().equals(name)) {
+                return header.value();
+            }
+        }
+        return null;
+    }
+
+    private static String text(Record record, String name) {
+        byte[] value = bytes(record, name);
+        return value == null ? "" : new String(value, StandardCharsets.UTF_8);
+    }
+}

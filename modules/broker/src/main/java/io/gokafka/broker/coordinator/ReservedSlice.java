@@ -1,0 +1,30 @@
+package io.gokafka.broker.coordinator;
+
+import io.gokafka.api.memory.Reservation;
+import io.gokafka.api.storage.LogSlice;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
+
+/** Batches in the heap, which hold their reservation until the slice is closed. */
+record ReservedSlice(LogSlice bytes, Reservation memory) implements LogSlice {
+    @Override
+    public int size() {
+        return bytes.size();
+    }
+
+    @Override
+    public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
+        return bytes.transferTo(position, count, target);
+    }
+
+    @Override
+    public ByteBuffer toBuffer() {
+        return bytes.toBuffer();
+    }
+
+    @Override
+    public void close() {
+        memory.close();
+    }
+}

@@ -1,0 +1,200 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RedriveProgress;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.feature.management.survey.GroupLag;
+import io.gokafka.broker.feature.management.survey.Survey;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Sends chosen dead letters back, all or none. The transactional id and the {@link RedriveProgress} are those of {@code queues redrive}, so no
+ * letter is sent by both. For one use.
+ */
+final class ChosenRedrive {
+    /** The place of a record. */
+    record Place(TopicPartition partition, long offset) {}
+
+    /** {@code skipped} letters were done before, or are duplicates. */
+    record Result(int sent, int skipped) {}
+
+    private interface Action {
+        void run(DeadLetter letter, Record dead) throws InterruptedException;
+    }
+
+    private interface Reader<T> {
+        Optional<T> read(Record record, Optional<UUID> topicId) throws InterruptedException;
+    }
+
+    /** A letter whose record has still to be read from its topic, unless the letter had a copy. */
+    private record Opened(DeadLetter letter, long writtenAt, boolean hadCopy) {}
+
+    private final Call call;
+    private final boolean isForced;
+    private final Map<String, Metadata.Topic> targets = new HashMap<>();
+
+    ChosenRedrive(Call call, boolean isForced) {
+        this.call = call;
+        this.isForced = isForced;
+    }
+
+    Result run(List<Place> chosen) throws InterruptedException {
+        // Groups that read uncommitted records would get the records of an abort. So all letters are checked first.
+        Map<Place, DeadLetter> letters = new LinkedHashMap<>();
+        for (Place place : chosen) {
+            open(place, (letter, _) -> letters.put(place, letter));
+        }
+        String group = RedriveProgress.groupOf(call.name());
+        try (ConsoleTransaction transaction = new ConsoleTransaction(call, group)) {
+            Map<TopicPartition, CommittedOffset> offsets = transaction.offsets(group);
+            letters.keySet()
+                    .removeIf(place ->
+                            RedriveProgress.of(offsets, place.partition).isDone(place.offset));
+            if (letters.isEmpty()) {
+                return new Result(0, chosen.size());
+            }
+            transaction.commitOffsets(group, progressAfter(letters.keySet(), offsets));
+            Set<DeadLetter> seen = new HashSet<>();
+            letters.values().removeIf(letter -> letter.topicId().isPresent() && !seen.add(letter));
+            for (Place place : letters.keySet()) {
+                open(place, (letter, dead) -> {
+                    Metadata.Topic topic = target(letter);
+                    transaction.send(
+                            topic,
+                            letter.partition().partition() % topic.partitions().size(),
+                            dead,
+                            letter.headersForResend(dead));
+                });
+            }
+            transaction.commit();
+        }
+        return new Result(letters.size(), chosen.size() - letters.size());
+    }
+
+    private Map<TopicPartition, CommittedOffset> progressAfter(
+            Set<Place> sent, Map<TopicPartition, CommittedOffset> before) {
+        Map<TopicPartition, RedriveProgress> after = new HashMap<>();
+        for (Place place : sent) {
+            RedriveProgress progress = after.computeIfAbsent(
+                    place.partition,
+                    letters ->
+                            RedriveProgress.of(before, letters).upTo(Positions.find(call, letters, Positions.START)));
+            after.put(place.partition, progress.with(place.offset));
+        }
+        return after.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().toOffset()));
+    }
+
+    /** Runs an action on the dead record of a letter, while that record has its reservation. */
+    private void open(Place place, Action action) throws InterruptedException {
+        Opened opened = this.<Opened>read(place, (record, _) -> {
+                    Optional<DeadLetter> own = DeadLetter.of(record)
+                            .filter(letter -> letter.group().equals(call.name()));
+                    Optional<Record> copy = DeadLetter.copyIn(record);
+                    if (own.isPresent() && copy.isPresent()) {
+                        action.run(own.get(), copy.get());
+                    }
+                    return own.map(letter -> new Opened(letter, record.timestamp(), copy.isPresent()));
+                })
+                .orElseThrow(() -> Fields.invalid(
+                        place.partition + " has no dead letter of this group at offset " + place.offset));
+        DeadLetter letter = opened.letter;
+        var _ = target(letter);
+        if (opened.hadCopy) {
+            return;
+        }
+        var _ = this.<DeadLetter>read(new Place(letter.partition(), letter.offset()), (record, topicId) -> {
+                    if (!letter.pointsTo(record, topicId, opened.writtenAt)) {
+                        return Optional.empty();
+                    }
+                    action.run(letter, record);
+                    return Optional.of(letter);
+                })
+                .orElseThrow(() -> Fields.invalid("the letter of " + letter.origin()
+                        + " has no copy, and the original record is deleted; nothing was sent"));
+    }
+
+    /** Empty when the record is gone. */
+    private <T> Optional<T> read(Place place, Reader<T> reader) throws InterruptedException {
+        Fetch.Partition wanted =
+                new Fetch.Partition(place.partition.topic(), place.partition.partition(), place.offset, 1);
+        try (Fetch.Result result = call.ask(new Fetch(List.of(wanted), 0, 1, Duration.ZERO, false))) {
+            Fetch.PartitionResult read = result.partitions().getFirst();
+            read.failure()
+                    .filter(failure -> failure.code() != ErrorCode.OFFSET_OUT_OF_RANGE)
+                    .ifPresent(failure -> {
+                        throw failure.toException();
+                    });
+            try (FetchedRecords records = FetchedRecords.of(read, place.offset, place.offset, false)) {
+                Optional<Record> found = call.compute(() -> Optional.ofNullable(records.next()))
+                        .filter(record -> record.offset() == place.offset);
+                return found.isEmpty() ? Optional.empty() : reader.read(found.get(), read.topicId());
+            }
+        } catch (InvalidBatchException e) {
+            throw new RequestException(
+                    ErrorCode.CORRUPT_BATCH,
+                    "offset " + place.offset + " of " + place.partition + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    private Metadata.Topic target(DeadLetter letter) throws InterruptedException {
+        String name = letter.partition().topic();
+        Metadata.Topic topic = targets.get(name);
+        if (topic == null) {
+            call.needs(Right.topic(Operation.WRITE, name));
+            topic = call.topic(name);
+            Optional<String> harm = isForced ? Optional.empty() : harmTo(topic);
+            if (harm.isPresent()) {
+                throw Fields.invalid(
+                        harm.get() + "; nothing was sent. Force the redrive, or use 'gokafka queues redrive --to'");
+            }
+            targets.put(name, topic);
+        }
+        return topic;
+    }
+
+    /** Whoever may write to the dead-letter topic can invent a letter that names any topic. */
+    private Optional<String> harmTo(Metadata.Topic topic) throws InterruptedException {
+        String name = topic.name();
+        if (QueueCalls.figures(call).stream().noneMatch(each -> each.topic().equals(name))) {
+            return Optional.of("a letter names topic " + name + ", of which the group has no offsets");
+        }
+        if (topic.configs().getOrDefault("cleanup.policy", "").contains("compact")) {
+            return Optional.of("topic " + name + " is compacted, so the records would replace newer values");
+        }
+        Survey survey = call.survey();
+        return Stream.concat(
+                        survey.groups().values().stream()
+                                .filter(group -> group.positions().stream()
+                                        .anyMatch(each -> each.topic().equals(name)))
+                                .map(GroupLag::name),
+                        survey.queues().partitions().stream()
+                                .filter(each -> each.topic().equals(name))
+                                .map(QueueFigures::group))
+                .filter(group -> !group.equals(call.name()) && call.seesGroup(group))
+                .findFirst()
+                .map(group ->
+                        "group " + group + " also reads topic " + name + ", and would get the records a second time");
+    }
+}

@@ -1,0 +1,96 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.partition.BufferChannel;
+import io.gokafka.broker.partition.StoredBatches;
+import java.io.EOFException;
+import java.io.IOException;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
+import java.util.List;
+
+/**
+ * The batches of a share fetch's answer, as places in the storage. So a worker that is slow to take its answer holds no heap.
+ *
+ * <p>Threading: for one thread at a time.
+ */
+final class AcquiredBatches implements LogSlice {
+    /** Transports that were written for earlier versions do not close the slices of a share fetch. */
+    private static final Cleaner UNCLOSED = Cleaner.create();
+
+    /** Consecutive batches of one read; the position and the size are bytes. */
+    record Run(StoredBatches read, int position, int size) {}
+
+    private final List<Run> runs;
+    private final int size;
+    private final Runnable ifUnsent;
+    private final Cleaner.Cleanable reads;
+    private boolean isUnsent = true;
+
+    /** {@code ifUnsent} runs when the slice is closed before any byte was read. */
+    AcquiredBatches(List<Run> runs, Runnable ifUnsent) {
+        this.runs = runs;
+        this.size = runs.stream().mapToInt(Run::size).sum();
+        this.ifUnsent = ifUnsent;
+        this.reads =
+                UNCLOSED.register(this, () -> runs.forEach(run -> run.read().close()));
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+
+    @Override
+    public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
+        try {
+            return transfer(position, count, target);
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    private long transfer(long position, long count, WritableByteChannel target) throws IOException {
+        long sent = 0;
+        long runStart = 0;
+        for (Run run : runs) {
+            long within = position + sent - runStart;
+            if (within < 0 || sent == count) {
+                break; // the target takes no more now
+            }
+            if (within < run.size) {
+                sent += run.read.transferTo(run.position + within, Math.min(count - sent, run.size - within), target);
+            }
+            runStart += run.size;
+        }
+        isUnsent = false;
+        return sent;
+    }
+
+    @Override
+    public ByteBuffer toBuffer() {
+        ByteBuffer bytes = ByteBuffer.allocate(size);
+        try {
+            while (bytes.hasRemaining()) {
+                if (transferTo(bytes.position(), bytes.remaining(), new BufferChannel(bytes)) == 0) {
+                    throw new EOFException();
+                }
+            }
+        } catch (IOException e) {
+            throw new StorageException("cannot read the batches of a share fetch", e);
+        }
+        return bytes.flip();
+    }
+
+    @Override
+    public void close() {
+        reads.clean();
+        if (isUnsent) {
+            isUnsent = false;
+            ifUnsent.run();
+        }
+    }
+}

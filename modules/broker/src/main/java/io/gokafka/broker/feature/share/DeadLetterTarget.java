@@ -1,0 +1,102 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.record.RecordBatchBuilder;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.dynamic.DynamicSettings;
+import io.gokafka.broker.feature.contract.DeadLetterOwner;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.SchemaCheck;
+import io.gokafka.broker.security.access.Authorizer;
+import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.topic.TopicConfig;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Where the dead letters of a queue go, and in which form. All of it comes from one image of the metadata.
+ *
+ * @param wantsCopies whether the group's settings ask for copies
+ * @param mayCopy whether the {@link DeadLetterOwner} may read the records
+ */
+record DeadLetterTarget(ClusterImage.Topic topic, TopicConfig config, boolean wantsCopies, boolean mayCopy) {
+    private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(5);
+
+    /**
+     * Empty when the group has no dead-letter topic.
+     *
+     * @throws RequestException when the topic must not get the letters; they wait then
+     */
+    static Optional<DeadLetterTarget> of(ShareServices services, String group, String source) {
+        ClusterImage image = services.image();
+        ShareGroupConfig settings = services.settings().configOf(image, group);
+        Optional<DeadLetterOwner> owner =
+                DeadLetterOwner.in(image.groupConfigs().getOrDefault(group, Map.of()));
+        Authorizer authorizer = services.kernel().security().authorizer();
+        Predicate<Right> has = right -> owner.isEmpty()
+                || authorizer.mode() == SecurityMode.OFF
+                || authorizer.has(owner.get().context(), right);
+        return settings.deadLetterTopic().map(name -> {
+            services.settings().deadLetterProblem(image, name).ifPresent(problem -> {
+                throw new RequestException(ErrorCode.INVALID_CONFIG, problem);
+            });
+            for (Right right : List.of(Right.topic(Operation.WRITE, name), Right.topic(Operation.DESCRIBE, source))) {
+                if (!has.test(right)) {
+                    throw new RequestException(
+                            ErrorCode.TOPIC_DENIED,
+                            "user '" + Printable.text(owner.orElseThrow().user())
+                                    + "' has chosen the dead-letter topic, and lacks the right " + right
+                                    + ": give that right, or set " + DeadLetter.TOPIC_SETTING
+                                    + " again as another user");
+                }
+            }
+            ClusterImage.Topic topic = image.topic(name).orElseThrow();
+            return new DeadLetterTarget(
+                    topic,
+                    DynamicSettings.USUAL_TOPIC.with(
+                            image.configsOf(topic, services.kernel().self())),
+                    settings.deadLetterCopiesRecord(),
+                    has.test(Right.topic(Operation.READ, source)));
+        });
+    }
+
+    /** A letter in a form that the topic takes and keeps. May ask the schema registry. */
+    Record fit(Record letter, SchemaCheck schemas) {
+        if (config.cleanup().compacts()) {
+            // Compaction deletes letters that share a key, and letters without a value.
+            DeadLetter about = DeadLetter.of(letter).orElseThrow();
+            String key =
+                    about.group() + " " + about.origin() + " " + about.topicId().orElseThrow();
+            return DeadLetter.moved(letter, "compacted", key.getBytes(StandardCharsets.UTF_8), new byte[0]);
+        }
+        return config.schemas().isAnyOn() && !hasSchemaIds(letter, schemas)
+                ? DeadLetter.moved(letter, "no schema id", null, null)
+                : letter;
+    }
+
+    private boolean hasSchemaIds(Record letter, SchemaCheck schemas) {
+        try {
+            schemas.check(
+                    topic.name(),
+                    config.schemas(),
+                    RecordBatchBuilder.single(letter.timestamp(), letter.key(), letter.value(), List.of()),
+                    REGISTRY_TIMEOUT);
+            return true;
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.INVALID_RECORD) {
+                throw e;
+            }
+            return false;
+        }
+    }
+}

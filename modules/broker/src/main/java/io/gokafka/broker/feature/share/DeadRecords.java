@@ -1,0 +1,83 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.record.RawRecords;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.broker.partition.LoadedBatches;
+import io.gokafka.broker.partition.PartitionReader;
+import io.gokafka.broker.partition.StoredBatches;
+import io.gokafka.broker.partition.Unfolding;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Reads the dead records of a partition for their copies, in ascending order, and within a number of bytes. For one thread. */
+final class DeadRecords {
+    /** What the log has at an offset. */
+    sealed interface Found {}
+
+    record Copy(Record record) implements Found {}
+
+    /** Retention or compaction has removed the record, or its batch cannot be decoded. */
+    record Unreadable() implements Found {}
+
+    /** The record does not fit into the bytes that are left. */
+    record NoRoom(int bytes) implements Found {}
+
+    private final PartitionReader reader;
+    private final MemoryBudget memory;
+    private final OffsetRanges<?> wanted;
+    private final Map<Long, Found> read = new HashMap<>();
+    private long room;
+    private long readUpTo;
+
+    DeadRecords(PartitionReader reader, MemoryBudget memory, OffsetRanges<?> wanted, int maxBytes) {
+        this.reader = reader;
+        this.memory = memory;
+        this.wanted = wanted;
+        this.room = maxBytes;
+    }
+
+    Found at(long offset) {
+        if (offset >= readUpTo && offset >= reader.logStartOffset()) {
+            read.clear();
+            // One batch at a time, which bounds what decompression can make.
+            try (StoredBatches stored = reader.findIgnoringDelay(offset, 1);
+                    LoadedBatches loaded = stored.load(memory)) {
+                for (RecordBatch batch : loaded.batches()) {
+                    if (batch.lastOffset() >= offset) {
+                        decode(batch);
+                        readUpTo = batch.nextOffset();
+                    }
+                }
+            }
+        }
+        return read.getOrDefault(offset, new Unreadable());
+    }
+
+    private void decode(RecordBatch batch) {
+        if (batch.isControl()
+                || wanted.within(batch.baseOffset(), batch.lastOffset()).isEmpty()) {
+            return;
+        }
+        try {
+            read.putAll(Unfolding.of(batch, this::wantedOf));
+        } catch (InvalidBatchException _) {
+            // A batch that no worker can decode is a likely dead letter. Its headers say where it is.
+        }
+    }
+
+    private Map<Long, Found> wantedOf(RawRecords records) {
+        Map<Long, Found> found = new HashMap<>();
+        for (RawRecord record : records) {
+            if (!wanted.within(record.offset(), record.offset()).isEmpty()) {
+                int bytes = record.bytes().remaining();
+                room -= bytes;
+                found.put(record.offset(), room < 0 ? new NoRoom(bytes) : new Copy(record.decode()));
+            }
+        }
+        return found;
+    }
+}

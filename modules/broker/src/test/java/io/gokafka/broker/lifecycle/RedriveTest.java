@@ -1,0 +1,110 @@
+package io.gokafka.broker.lifecycle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.client.Delivery;
+import io.gokafka.client.QueueConsumer;
+import io.gokafka.client.Redrive;
+import io.gokafka.tck.consensus.Await;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Dead letters come back once, whatever has become of their topic, and in whichever form they were written. */
+final class RedriveTest extends QueueBrokerFixture {
+    @ParameterizedTest
+    @ValueSource(strings = {"cleanup.policy=compact", "confluent.value.schema.validation=true"})
+    void aTopicThatWouldRefuseTheCopyKeepsItInHeaders(String setting) {
+        String name = setting.substring(0, setting.indexOf('='));
+        queue(name, 1, Map.of());
+        deadLetters(name, true);
+        client.topics()
+                .alterSettings(
+                        "dlq." + name,
+                        List.of(new AlterTopicConfig.Change(
+                                name,
+                                AlterTopicConfig.Operation.SET,
+                                Optional.of(setting.substring(name.length() + 1)))));
+        send(name, List.of("a"));
+        try (QueueConsumer worker = worker(name)) {
+            reject(name, worker, 1);
+            assertTrue(get("/api/v1/topics/dlq." + name + "/records").contains("__dlq.errors.copy.moved"));
+            assertEquals(1, client.queues().redrive(Redrive.of(name)).sent());
+            Delivery again = next(worker);
+            assertEquals(
+                    "key of a=a",
+                    again.record().keyText() + "=" + again.record().valueText());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLetterOfADeletedTopicIsNotTakenForOneOfTheNewTopic(boolean copies) {
+        String name = "recreated-" + copies;
+        deadLetters(name, copies);
+        for (int letters = 1; letters <= 2; letters++) {
+            queue(name, 1, Map.of());
+            send(name, List.of("job " + letters));
+            try (QueueConsumer worker = worker(name)) {
+                assertTrue(Await.result(next(worker).reject()).isConfirmed());
+            }
+            int wanted = letters;
+            Await.until("the dead letter", () -> end("dlq." + name) == wanted);
+            if (letters == 1) {
+                client.topics().delete(name);
+            }
+        }
+        Redrive.Result result = client.queues().redrive(Redrive.of(name));
+        assertEquals(copies ? List.of(2L, 0L) : List.of(1L, 1L), List.of(result.sent(), result.missing()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLetterThatTheConsoleHasSentIsNotSentAgain(boolean copies) throws Exception {
+        String name = "chosen-" + copies;
+        queue(name, 1, Map.of());
+        deadLetters(name, copies);
+        send(name, List.of("a", "b", "c"));
+        try (QueueConsumer worker = worker(name)) {
+            reject(name, worker, 3);
+            assertEquals("{\"sent\":1,\"skipped\":0}", sendBack(name, 1));
+            assertEquals("{\"sent\":0,\"skipped\":1}", sendBack(name, 1));
+            assertTrue(sendBack(name, 3).contains("has no dead letter"));
+            String listed = get("/api/v1/queues/" + name + "/dead-letters");
+            assertTrue(
+                    listed.contains("-0@1\",\"reason\":\"Offset rejected by client.\",\"deliveries\":1,\"done\":true"),
+                    listed);
+            assertEquals(2, client.queues().redrive(Redrive.of(name)).sent());
+            for (String value : List.of("b", "a", "c")) {
+                assertEquals(value, next(worker).record().valueText());
+            }
+            assertEquals("{\"sent\":0,\"skipped\":1}", sendBack(name, 2));
+        }
+    }
+
+    private static String sendBack(String group, long offset) throws Exception {
+        URI route = URI.create("http://"
+                + broker.info().endpoint(BrokerInfo.HTTP).orElseThrow() + "/api/v1/queues/" + group + "/redrive");
+        try (HttpClient http =
+                HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
+            return http.send(
+                            HttpRequest.newBuilder(route)
+                                    .headers("Gokafka-Console", "1", "Content-Type", "application/json")
+                                    .POST(HttpRequest.BodyPublishers.ofString(
+                                            "{\"letters\":[{\"partition\":0,\"offset\":" + offset + "}]}"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString())
+                    .body()
+                    .strip();
+        }
+    }
+}

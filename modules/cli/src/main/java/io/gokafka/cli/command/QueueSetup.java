@@ -1,0 +1,216 @@
+package io.gokafka.cli.command;
+
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.AlterTopicConfig.Change;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The steps of {@code queues create}. The checks come before the first change, and each step can be repeated. For one use. */
+final class QueueSetup {
+    static final String ATTEMPTS = "share.delivery.count.limit";
+    static final String PAUSE = "share.retry.backoff.ms";
+    static final String MAX_PAUSE = "share.retry.backoff.max.ms";
+
+    private static final String START = "share.auto.offset.reset";
+    private static final String MAX_BYTES = "max.message.bytes";
+
+    /** A dead letter is larger than its record by its headers. */
+    private static final long LETTER_OVERHEAD = 64 << 10;
+
+    private static final long LARGEST_BATCH = 32 << 20;
+
+    /** The queue as it is now. */
+    record Result(boolean isNew, String topic, Map<String, String> settings, List<String> warnings) {
+        String setting(String name) {
+            return settings.getOrDefault(name, "");
+        }
+
+        long number(String name) {
+            return Long.parseLong(setting(name));
+        }
+    }
+
+    private final GokafkaClient client;
+    private final String group;
+    private final List<String> warnings = new ArrayList<>();
+
+    QueueSetup(GokafkaClient client, String group) {
+        this.client = client;
+        this.group = group;
+    }
+
+    /** {@code given} has the group's settings that flags name. */
+    Result run(Optional<String> named, Optional<Integer> partitions, Map<String, String> given) {
+        Optional<GroupType> type = ShareGroups.typeOf(client, group);
+        if (type.filter(found -> found != GroupType.SHARE).isPresent()) {
+            throw CliException.failed(
+                    "'" + Texts.printable(group) + "' is a consumer group; choose another name for the queue");
+        }
+        String topic = TargetOptions.checkedTopic(named.or(() -> client.queues().figures(group).stream()
+                        .map(QueueFigures::topic)
+                        .findFirst())
+                .orElse(group));
+        String prefix = deadLetterPrefix();
+        List<DescribeConfig.Entry> before = client.groups().settings(group);
+        Map<String, String> changed = changedSettings(before, given, prefix);
+        Map<String, String> settings = valuesOf(before);
+        settings.putAll(changed);
+        String letters = settings.getOrDefault(DeadLetter.TOPIC_SETTING, "");
+        checkDeadLetterTopic(letters, topic, prefix);
+        List<Change> changes = changed.entrySet().stream()
+                .map(each -> new Change(each.getKey(), AlterTopicConfig.Operation.SET, Optional.of(each.getValue())))
+                .toList();
+        client.groups().checkSettings(group, changes);
+
+        Metadata.Topic jobs = ensure(topic, partitions.orElse(0), Map.of());
+        Map<String, String> ofJobs = valuesOf(client.topics().settings(topic));
+        warnAbout(jobs, ofJobs, partitions);
+        long maxBytes = Math.min(LARGEST_BATCH, Long.parseLong(ofJobs.getOrDefault(MAX_BYTES, "0")) + LETTER_OVERHEAD);
+        var _ = ensure(
+                letters,
+                1,
+                Map.of(
+                        DeadLetter.TOPIC_SWITCH,
+                        "true",
+                        "cleanup.policy",
+                        "delete",
+                        "retention.ms",
+                        "-1",
+                        "retention.bytes",
+                        "-1",
+                        MAX_BYTES,
+                        Long.toString(maxBytes)));
+        client.groups().alterSettings(group, changes);
+        if (settings.getOrDefault(START, "").equals("earliest")) {
+            ShareGroups.beginUnused(client, group, jobs, new ListOffsets.Query.Earliest());
+        } else {
+            warnings.add("the group keeps its setting " + START + "=" + settings.get(START)
+                    + ", so it may skip earlier jobs");
+            if (type.isEmpty()) {
+                client.queues().reset(group, Map.of());
+            }
+        }
+        return new Result(type.isEmpty(), topic, settings, warnings);
+    }
+
+    /** A flag comes first, then a value that the group has, then the default of a queue. */
+    private Map<String, String> changedSettings(
+            List<DescribeConfig.Entry> before, Map<String, String> given, String prefix) {
+        Map<String, String> now = valuesOf(before);
+        now.putAll(given);
+        long maxPause = Long.parseLong(now.getOrDefault(MAX_PAUSE, "0"));
+        Map<String, String> changed = new TreeMap<>(Map.of(
+                START,
+                "earliest",
+                "share.isolation.level",
+                "read_committed",
+                PAUSE,
+                Long.toString(Math.min(1000, maxPause)),
+                DeadLetter.TOPIC_SETTING,
+                prefix + group,
+                "errors.deadletterqueue.copy.record.enable",
+                "true"));
+        if (Long.parseLong(now.getOrDefault(PAUSE, "0")) > maxPause) {
+            changed.put(MAX_PAUSE, now.getOrDefault(PAUSE, "0"));
+        }
+        before.stream()
+                .filter(each -> each.source() == DescribeConfig.Source.GROUP
+                        && !each.value().orElse("").isBlank())
+                .forEach(each -> changed.remove(each.name()));
+        changed.putAll(given);
+        return changed;
+    }
+
+    /** A user who may not read the brokers' settings gets their default. */
+    private String deadLetterPrefix() {
+        String usual = "dlq.";
+        try {
+            return client.brokers().list().stream()
+                    .filter(BrokerInfo::alive)
+                    .findFirst()
+                    .map(broker -> valuesOf(client.brokers().settings(Optional.of(broker.id())))
+                            .getOrDefault("dead-letter-topic-prefix", usual))
+                    .orElse(usual);
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.CLUSTER_DENIED) {
+                throw e;
+            }
+            return usual;
+        }
+    }
+
+    private void checkDeadLetterTopic(String letters, String topic, String prefix) {
+        if (TopicNames.problem(letters).isPresent() || !letters.startsWith(prefix) || letters.equals(topic)) {
+            throw CliException.usage("'" + Texts.printable(letters)
+                    + "' cannot be the dead-letter topic; give --dead-letter-topic a topic name that begins with '"
+                    + prefix + "', and is not the topic of the jobs");
+        }
+        if (find(letters)
+                .filter(found -> !Boolean.parseBoolean(found.configs()
+                        .getOrDefault(DeadLetter.TOPIC_SWITCH, "")
+                        .strip()))
+                .isPresent()) {
+            throw CliException.failed("topic " + letters
+                    + " exists, and takes no dead letters; give another --dead-letter-topic, or run: gokafka topics alter "
+                    + letters + " --config " + DeadLetter.TOPIC_SWITCH + "=true");
+        }
+    }
+
+    private void warnAbout(Metadata.Topic jobs, Map<String, String> settings, Optional<Integer> partitions) {
+        if (settings.getOrDefault("cleanup.policy", "").contains("compact")) {
+            warnings.add("topic " + jobs.name()
+                    + " is compacted, so a job that waits is deleted when a later job has its key");
+        }
+        if (partitions.filter(wanted -> wanted != jobs.partitions().size()).isPresent()) {
+            warnings.add("topic " + jobs.name() + " exists, and keeps its "
+                    + Amounts.plural(jobs.partitions().size(), "partition"));
+        }
+    }
+
+    /** A topic that exists needs no right to create it. */
+    private Metadata.Topic ensure(String topic, int partitions, Map<String, String> settings) {
+        try {
+            return find(topic).orElseGet(() -> client.topics().create(topic, partitions, 0, settings));
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.TOPIC_EXISTS) {
+                throw e;
+            }
+            return client.topics().describe(topic);
+        }
+    }
+
+    private Optional<Metadata.Topic> find(String topic) {
+        try {
+            return Optional.of(client.topics().describe(topic));
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNKNOWN_TOPIC) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static Map<String, String> valuesOf(List<DescribeConfig.Entry> settings) {
+        Map<String, String> values = new HashMap<>();
+        settings.forEach(each -> each.value().ifPresent(value -> values.put(each.name(), value.strip())));
+        return values;
+    }
+}

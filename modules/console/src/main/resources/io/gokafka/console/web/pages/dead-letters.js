@@ -1,0 +1,62 @@
+// The dead letters of a share group, newest first. Chosen letters can be sent back.
+import { html, Session, useContext, useState } from '../lib.js';
+import { call, path, useApi } from '../api.js';
+import { recordLink } from '../address.js';
+import { command, count, plural, time, visible } from '../format.js';
+import { Change, Check } from '../forms.js';
+import { Table } from '../table.js';
+import { Badge, Loaded, Section } from '../ui.js';
+
+const REFRESH_MILLIS = 5000;
+const PREVIEW = 120;
+
+const place = ({ record }) => `${record.partition}@${record.offset}`;
+
+function preview({ key, value }) {
+  const bytes = value ?? key;
+  if (!bytes) return html`<span class="quiet">no copy</span>`;
+  const text = bytes.decoded?.json ?? bytes.text;
+  return visible(text.length > PREVIEW ? `${text.slice(0, PREVIEW)}…` : text);
+}
+
+export function DeadLetters({ name }) {
+  const session = useContext(Session);
+  const [cursor, setCursor] = useState();
+  const [chosen, setChosen] = useState([]);
+  const state = useApi(path`queues/${name}/dead-letters`, { decode: true, ...(cursor && { cursor }) }, REFRESH_MILLIS);
+  const isChosen = letter => chosen.some(each => place(each) === place(letter));
+  const toggle = letter => setChosen(isChosen(letter) ? chosen.filter(each => place(each) !== place(letter)) : [...chosen, letter]);
+  const send = async ({ force }) => {
+    const letters = chosen.map(({ record: { partition, offset } }) => ({ partition, offset }));
+    const { sent, skipped } = await call('POST', path`queues/${name}/redrive`, { letters, force: !!force });
+    setChosen([]);
+    return `Sent ${plural(sent, 'dead letter')} back${skipped ? `; ${count(skipped)} had been sent before` : ''}.`;
+  };
+  const action = html`
+    <${Change} label="Send back" title="Send chosen dead letters back" action=${send}>
+      <p>${plural(chosen.length, 'letter')} chosen. Each letter becomes a new job in the topic that it came from.</p>
+      <${Check} name="force" label="Force: also when other groups read that topic, or the topic is compacted" />
+    <//>`;
+  return html`
+    <${Section} title="Dead letters" action=${state.data && action}>
+      <${Loaded} state=${state}>${page => html`
+        ${page.letters.length === 0
+          ? html`<p class="card quiet">${page.left > 0 ? 'This part of the topic has only letters of other groups.' : 'There is no dead letter.'}</p>`
+          : html`
+            <${Table} label="Dead letters" rows=${page.letters} id=${place} columns=${[
+              ['Job', letter => (letter.done
+                ? html`${visible(letter.origin)} <${Badge} kind="plain">redriven<//>`
+                : html`<${Check} label=${visible(letter.origin)} checked=${isChosen(letter)} onChange=${() => toggle(letter)} />`)],
+              ['Reason', letter => visible(letter.reason)],
+              ['Deliveries', letter => count(letter.deliveries), 'right'],
+              ['Value', letter => preview(letter.record), 'wide'],
+              ['Letter', ({ record }) => html`<a href=${recordLink(page.topic, record.partition, record.offset)}>${time(record.timestamp)}</a>`],
+            ]} />
+            <p class="quiet">To send all new letters back: <code>${command(session, 'queues', {}, name).replace(' queues ', ' queues redrive ')}</code></p>`}
+        <div class="row">
+          ${cursor && html`<button type="button" onClick=${() => setCursor()}>Newest</button>`}
+          ${page.left > 0 && html`<button type="button" onClick=${() => setCursor(page.cursor)}>Older</button>`}
+        </div>`}
+      <//>
+    <//>`;
+}
