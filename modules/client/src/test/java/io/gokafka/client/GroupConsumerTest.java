@@ -189,7 +189,8 @@ class GroupConsumerTest {
             consumer.close();
             isInterrupted.set(Thread.currentThread().isInterrupted());
         });
-        Set<Thread.State> ends = Set.of(Thread.State.WAITING, Thread.State.TERMINATED);
+        // The search for the coordinator waits with a timeout.
+        Set<Thread.State> ends = Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING, Thread.State.TERMINATED);
         Eventually.holds("it waits for an answer, or has not waited", () -> ends.contains(closer.getState()));
         release.complete(Fault.NONE);
         closer.join();

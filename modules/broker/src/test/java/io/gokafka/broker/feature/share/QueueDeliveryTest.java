@@ -42,7 +42,7 @@ final class QueueDeliveryTest extends QueueFixture {
         assertEquals(Optional.of(ErrorCode.INVALID_RECORD_STATE), ann.acknowledge(3, ACCEPT));
 
         QueueFigures figures = figures();
-        assertEquals(new QueueFigures(GROUP, TOPIC, 0, 2, figures.term(), 3, 1, 1, 1, 0, 2000), figures);
+        assertEquals(new QueueFigures(GROUP, TOPIC, 0, 2, figures.term(), 3, 1, 1, 1, 0, 2000, 0, 1, 0), figures);
         assertEquals(List.of(figures), ask(new DescribeQueues()).partitions());
         assertEquals(List.of("c#2", "e#1"), bob.receive(9));
     }

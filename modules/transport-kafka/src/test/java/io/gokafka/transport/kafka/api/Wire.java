@@ -3,16 +3,19 @@ package io.gokafka.transport.kafka.api;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.storage.LogSlice;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Sends a request to an API as bytes, and reads its answer from bytes, so that nothing passes that a version has no field for. */
 public final class Wire {
@@ -41,6 +44,9 @@ public final class Wire {
             // A broker that answers is never waited for; a request's own time may be.
             ApiMessage answer = api.answer(cast(read, request), new Call(number, CLIENT, "kafka", hangUp))
                     .get(20, TimeUnit.SECONDS);
+            if (answer instanceof ShareFetchResponseData fetched) { // a connection sends the slices itself
+                fetched.responses().forEach(topic -> topic.partitions().forEach(Wire::readSlice));
+            }
             ApiMessage received = api.key().messageType.newResponse();
             received.read(new ByteBufferAccessor(bytes(answer, number)), number);
             return received;
@@ -70,5 +76,11 @@ public final class Wire {
     private static <Q extends ApiMessage> Q cast(ApiMessage read, Q request) {
         assertSame(request.getClass(), read.getClass());
         return (Q) read;
+    }
+
+    private static void readSlice(ShareFetchResponseData.PartitionData partition) {
+        if (partition.records() instanceof SliceRecords(LogSlice slice)) {
+            partition.setRecords(MemoryRecords.readableRecords(slice.toBuffer()));
+        }
     }
 }
