@@ -62,7 +62,7 @@ class QueuesIT {
                         .find(),
                 all);
         assertTrue(all.contains("__dlq.errors.offset=2"), all);
-        assertTrue(all.contains("sent 1 dead letter from dlq.mails back\nnobody\n"), all);
+        assertTrue(all.contains("sent 1 dead letter from dlq.mailer back\nnobody\n"), all);
         assertTrue(all.endsWith("deleted group mailer\n"), all);
     }
 

@@ -40,10 +40,13 @@ class DeadLetterRightsIT {
                             .code());
             assertEquals(
                     ErrorCode.INVALID_CONFIG,
-                    assertThrows(RequestException.class, () -> set(client, group, "errors.deadletterqueue.owner", ""))
+                    assertThrows(
+                                    RequestException.class,
+                                    () -> set(client, group, DeadLetter.TOPIC_SETTING + ".owner", ""))
                             .code());
             set(client, group, DeadLetter.TOPIC_SETTING, letters);
         }
+        cluster.gokafka("groups", "alter", group, "--config", "errors.deadletterqueue.copy.record.enable=true");
         cluster.gokafka("produce", "--topic", secret, "salary");
         cluster.gokafka("consume", "--topic", secret, "--queue", group, "--ack", "reject", "--max-messages", "1");
         String letter = cluster.gokafka(

@@ -36,7 +36,7 @@ final class OriginalRecords {
     }
 
     /** Empty only when the record is known to be gone. Throws when that cannot be found out. */
-    Optional<Record> read(DeadLetter letter, long writtenAt) {
+    Optional<Record> read(DeadLetter letter) {
         TopicPartition partition = letter.partition();
         Place place = new Place(partition, letter.offset());
         if (!lastBatch.containsKey(place) && !deletedTopics.contains(partition.topic())) {
@@ -51,8 +51,7 @@ final class OriginalRecords {
                 }
             }
         }
-        return Optional.ofNullable(lastBatch.get(place))
-                .filter(found -> letter.pointsTo(found, lastTopicId, writtenAt));
+        return Optional.ofNullable(lastBatch.get(place)).filter(_ -> letter.pointsInto(lastTopicId));
     }
 
     private List<Record> fetch(Place place) {

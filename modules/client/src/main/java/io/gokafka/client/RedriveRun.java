@@ -117,10 +117,7 @@ final class RedriveRun {
                 "topic '" + target + "' refuses the record of the dead letter at offset "
                         + (next.getValue().offset() - 1)
                         + " of " + letters + ": " + cause.failure().message() + ". Raise the topic's max.message.bytes,"
-                        + " or pass over the letter: gokafka groups reset " + redrive.progressGroup()
-                        + " --create --topic "
-                        + letters.topic() + " --partition " + letters.partition() + " --to "
-                        + next.getValue().offset());
+                        + " or " + passOver(letters, next.getValue().offset()));
     }
 
     private void readAll(
@@ -136,12 +133,12 @@ final class RedriveRun {
             TopicPartition partition = partitions.get(i);
             RedriveProgress before = RedriveProgress.of(progress, partition)
                     .upTo(client.topics().offset(partition, new ListOffsets.Query.Earliest()));
-            read(
-                    partition,
-                    before,
-                    ends.get(i),
-                    (records, next) -> sink.accept(
-                            records, Map.of(partition, before.upTo(next).toOffset())));
+            long end = ends.get(i);
+            read(partition, before, end, (records, next) -> {
+                RedriveProgress after =
+                        next < end ? before.upTo(next) : before.upTo(next).withoutPassed();
+                sink.accept(records, Map.of(partition, after.toOffset()));
+            });
         }
     }
 
@@ -167,7 +164,16 @@ final class RedriveRun {
         List<ProducerRecord> records = new ArrayList<>();
         long bytes = 0;
         for (ConsumerRecord letter : letters) {
-            Optional<ProducerRecord> record = convert(letter.record(), before.isDone(letter.offset()));
+            Optional<ProducerRecord> record;
+            try {
+                record = convert(letter, before);
+            } catch (RequestException e) {
+                // The message may advise passing over this letter, which must not pass over the letters before it.
+                if (!records.isEmpty()) {
+                    sink.accept(records, letter.offset());
+                }
+                throw e;
+            }
             long size = record.map(RedriveRun::bytesOf).orElse(0L);
             if (size > LARGE_RECORD && !records.isEmpty()) {
                 sink.accept(records, letter.offset());
@@ -191,7 +197,8 @@ final class RedriveRun {
         return RecordBatchBuilder.sizeOf(record.key(), record.value(), record.headers());
     }
 
-    private Optional<ProducerRecord> convert(Record record, boolean wasSent) {
+    private Optional<ProducerRecord> convert(ConsumerRecord read, RedriveProgress before) {
+        Record record = read.record();
         Optional<DeadLetter> own =
                 DeadLetter.of(record).filter(letter -> letter.group().equals(redrive.group()));
         if (own.isEmpty()) {
@@ -206,22 +213,38 @@ final class RedriveRun {
                 letter.topicId().isPresent()
                         ? 0
                         : 31 * Arrays.hashCode(record.key()) + Arrays.hashCode(record.value()));
-        if (isDuplicate(origin) || wasSent) {
+        if (isDuplicate(origin) || before.isDone(read.offset())) {
+            return Optional.empty();
+        }
+        if (before.hasSentRecordOf(letter)) {
+            duplicates++;
             return Optional.empty();
         }
         if (copy.isEmpty() || redrive.target().isEmpty()) {
             check.trust(letter);
         }
-        Optional<Record> content = copy.or(() -> originals.read(letter, record.timestamp()));
-        if (content.isEmpty()) {
-            if (letter.topicId().isEmpty()) {
-                seen.remove(origin); // a later letter with this place may be of the present topic
-            }
-            if (++missing <= NAMED_MISSING) {
-                firstMissing.add(letter.origin());
-            }
+        Optional<Record> content = copy.or(() -> original(letter, read));
+        if (content.isEmpty() && ++missing <= NAMED_MISSING) {
+            firstMissing.add(letter.origin());
         }
         return content.map(dead -> resend(letter, dead));
+    }
+
+    private Optional<Record> original(DeadLetter letter, ConsumerRecord read) {
+        Optional<Record> found = originals.read(letter);
+        Optional<String> doubt = found.flatMap(record -> letter.doubtAbout(record, read.timestamp()));
+        if (doubt.isPresent() && !redrive.isForced()) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    doubt.get() + ". Send that record by --force, or "
+                            + passOver(read.topicPartition(), read.offset() + 1));
+        }
+        return found;
+    }
+
+    private String passOver(TopicPartition letters, long next) {
+        return "pass over the letter: gokafka groups reset " + redrive.progressGroup() + " --create --topic "
+                + letters.topic() + " --partition " + letters.partition() + " --to " + next;
     }
 
     private ProducerRecord resend(DeadLetter letter, Record dead) {

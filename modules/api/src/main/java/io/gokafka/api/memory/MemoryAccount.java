@@ -81,7 +81,7 @@ public final class MemoryAccount {
     }
 
     private void forgetUnreachable() {
-        for (Entry entry : entries) {
+        for (Entry entry : List.copyOf(entries)) {
             if (entry.budget.get() == null && entries.remove(entry)) {
                 changed(entry.balance, -entry.balance.used.get());
             }

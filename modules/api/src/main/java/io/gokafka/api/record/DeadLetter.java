@@ -96,17 +96,32 @@ public record DeadLetter(
     }
 
     /**
-     * Whether the record that stands at the letter's place now is the dead one. The topic may have been deleted and created again. Without ids,
-     * a record that is younger than its letter counts as another record.
+     * Whether the record that stands at the letter's place now is the dead one. The topic may have been deleted and created again.
      *
      * @param foundIn the id of the topic that has the record
+     */
+    public boolean pointsInto(Optional<UUID> foundIn) {
+        return topicId.isEmpty() || foundIn.isEmpty() || topicId.equals(foundIn);
+    }
+
+    /**
+     * Why the record at the place of a letter without a topic id may be another record; empty when nothing suggests that.
+     *
      * @param writtenAt the letter's timestamp
      */
-    public boolean pointsTo(Record found, Optional<UUID> foundIn, long writtenAt) {
-        return found.offset() == offset
-                && (topicId.isPresent() && foundIn.isPresent()
-                        ? topicId.equals(foundIn)
-                        : found.timestamp() <= writtenAt);
+    public Optional<String> doubtAbout(Record found, long writtenAt) {
+        return topicId.isPresent() || found.timestamp() <= writtenAt
+                ? Optional.empty()
+                : Optional.of(
+                        "the record at " + origin()
+                                + " is younger than its dead letter: the topic was created again, or the producer's clock was ahead");
+    }
+
+    /** A short text that all letters of one record share; empty for a letter without a topic id. */
+    public String fingerprint() {
+        return topicId.map(id -> UUID.nameUUIDFromBytes((id + origin()).getBytes(StandardCharsets.UTF_8)))
+                .map(hash -> Long.toString(hash.getMostSignificantBits() >>> 16, Character.MAX_RADIX))
+                .orElse("");
     }
 
     /** The headers of the new record when the dead record is sent back. */

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
  * Stores the term of a partition's leader in a share group's state, and reads the state. Only brokers may ask. Fails with {@code FENCED_TERM} when
  * a newer leader has opened the state.
  *
+ * @param term 0 only creates a state, for no leader
  * @param startOffset creates a state that does not exist
  */
 public record OpenShareState(ShareState.Key key, long term, OptionalLong startOffset)

@@ -1,25 +1,28 @@
 package io.gokafka.api.request;
 
 import io.gokafka.api.TopicPartition;
-import java.util.HashSet;
+import io.gokafka.api.record.DeadLetter;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Which letters in one partition of a dead-letter topic were sent back. The progress is a committed offset of the consumer group {@link #groupOf},
- * whose offsets do not expire. The offset's metadata lists the later letters that were sent singly, as {@code sent 5,7}. Immutable.
+ * whose offsets do not expire. The offset's metadata lists the letters that were sent singly, as {@code sent 5:x1f,7:9ab}. Immutable.
  *
  * @param offset all letters before this offset are done
- * @param sent the offsets of later letters that were sent
+ * @param sent the {@linkplain DeadLetter#fingerprint fingerprints} of letters that were sent singly, by their offsets
  */
-public record RedriveProgress(long offset, Set<Long> sent) {
+public record RedriveProgress(long offset, Map<Long, String> sent) {
     private static final String SUFFIX = ".redrive";
     private static final String LIST = "sent ";
+    private static final Pattern ENTRY = Pattern.compile("(\\d{1,18}):(\\w*)");
 
     public RedriveProgress {
-        sent = sent.stream().filter(each -> each >= offset).collect(Collectors.toUnmodifiableSet());
+        sent = Map.copyOf(sent);
     }
 
     /** The name of the consumer group, and of the transactional id, for a share group. */
@@ -38,15 +41,25 @@ public record RedriveProgress(long offset, Set<Long> sent) {
         String list = stored.metadata().startsWith(LIST) ? stored.metadata().substring(LIST.length()) : "";
         return new RedriveProgress(
                 Math.max(0, stored.offset()),
-                Stream.of(list.split(","))
-                        .filter(each -> each.matches("\\d{1,18}"))
-                        .map(Long::valueOf)
-                        .collect(Collectors.toSet()));
+                ENTRY.matcher(list)
+                        .results()
+                        .collect(Collectors.toMap(
+                                each -> Long.valueOf(each.group(1)), each -> each.group(2), (first, _) -> first)));
     }
 
     /** Whether the letter at an offset was sent or passed over. */
     public boolean isDone(long letter) {
-        return letter < offset || sent.contains(letter);
+        return letter < offset || sent.containsKey(letter);
+    }
+
+    /** Whether a letter of the same record was sent singly. A change of the leader may write a letter twice. */
+    public boolean hasSentRecordOf(DeadLetter letter) {
+        return !sent.isEmpty() && letter.topicId().isPresent() && sent.containsValue(letter.fingerprint());
+    }
+
+    /** Forgets the single letters before the offset. */
+    public RedriveProgress withoutPassed() {
+        return new RedriveProgress(offset, new TreeMap<>(sent).tailMap(offset));
     }
 
     /** The progress after all letters before an offset. */
@@ -55,31 +68,38 @@ public record RedriveProgress(long offset, Set<Long> sent) {
     }
 
     /** The progress after one more letter. */
-    public RedriveProgress with(long letter) {
-        Set<Long> all = new HashSet<>(sent);
-        all.add(letter);
+    public RedriveProgress with(long at, DeadLetter letter) {
+        Map<Long, String> all = new HashMap<>(sent);
+        all.put(at, letter.fingerprint());
         return new RedriveProgress(offset, all);
     }
 
     /**
-     * The offset to commit.
+     * The offset to commit. If the list is too long, it loses letters before that offset.
      *
      * @throws RequestException {@code INVALID_REQUEST} when the list does not fit
      */
     public CommittedOffset toOffset() {
         long next = offset;
-        while (sent.contains(next)) {
+        while (sent.containsKey(next)) {
             next++;
         }
-        Set<Long> later = upTo(next).sent;
-        String list = later.isEmpty()
-                ? ""
-                : later.stream().sorted().map(String::valueOf).collect(Collectors.joining(",", LIST, ""));
-        if (list.length() > CommittedOffset.MAX_METADATA) {
-            throw new RequestException(
-                    ErrorCode.INVALID_REQUEST,
-                    "no more single dead letters can be remembered as sent: send the older letters by 'gokafka queues redrive', or delete them by 'gokafka topics delete-records'");
+        NavigableMap<Long, String> kept = new TreeMap<>(sent);
+        while (text(kept).length() > CommittedOffset.MAX_METADATA) {
+            if (kept.pollFirstEntry().getKey() >= next) {
+                throw new RequestException(
+                        ErrorCode.INVALID_REQUEST,
+                        "no more single dead letters can be remembered as sent: send the older letters by 'gokafka queues redrive', or delete them by 'gokafka topics delete-records'");
+            }
         }
-        return new CommittedOffset(next, list, 0);
+        return new CommittedOffset(next, text(kept), 0);
+    }
+
+    private static String text(Map<Long, String> letters) {
+        return letters.isEmpty()
+                ? ""
+                : letters.entrySet().stream()
+                        .map(each -> each.getKey() + ":" + each.getValue())
+                        .collect(Collectors.joining(",", LIST, ""));
     }
 }

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 
 /** What changes of a topic's settings come to: all of them, or none. Pure. */
 final class ConfigDecisions {
+    private static final int DEAD_LETTER_BYTES = 1000;
+
     private ConfigDecisions() {}
 
     /** Changes settings of a topic; {@code now} is in milliseconds since 1970. */
@@ -63,6 +65,11 @@ final class ConfigDecisions {
     static void check(Map<String, String> configs, ClusterImage image) {
         check(configs, image.level());
         checkWithDefaults(configs, image.brokerConfigs());
+        if (Boolean.parseBoolean(
+                configs.getOrDefault(DeadLetter.TOPIC_SWITCH, "").strip())) {
+            checkDeadLettersFit(
+                    DynamicSettings.USUAL_TOPIC.with(image.brokerConfigs().under(configs, Optional.empty())));
+        }
     }
 
     /** The same without the defaults. */
@@ -80,16 +87,22 @@ final class ConfigDecisions {
     /** Refuses a topic's settings that contradict the defaults of any broker. */
     static void checkWithDefaults(Map<String, String> configs, BrokerConfigs defaults) {
         for (Optional<BrokerId> owner : defaults.owners()) {
-            TopicConfig config = TopicConfig.of(defaults.under(configs, owner), DynamicSettings.USUAL_TOPIC);
-            if (config.cleanup().compacts()
-                    && config.schemas().isAnyOn()
-                    && Boolean.parseBoolean(
-                            configs.getOrDefault(DeadLetter.TOPIC_SWITCH, "").strip())) {
-                throw new RequestException(
-                        ErrorCode.INVALID_CONFIG,
-                        "no dead letter fits a topic that is compacted and demands schema ids: set cleanup.policy=delete, switch the validation off, or remove "
-                                + DeadLetter.TOPIC_SWITCH);
-            }
+            var _ = TopicConfig.of(defaults.under(configs, owner), DynamicSettings.USUAL_TOPIC);
+        }
+    }
+
+    private static void checkDeadLettersFit(TopicConfig config) {
+        if (config.cleanup().compacts() && config.schemas().isAnyOn()) {
+            throw new RequestException(
+                    ErrorCode.INVALID_CONFIG,
+                    "no dead letter fits a topic that is compacted and demands schema ids: set cleanup.policy=delete, switch the validation off, or remove "
+                            + DeadLetter.TOPIC_SWITCH);
+        }
+        if (config.maxBatchBytes() < DEAD_LETTER_BYTES) {
+            throw new RequestException(
+                    ErrorCode.INVALID_CONFIG,
+                    "the headers of a dead letter need max.message.bytes=" + DEAD_LETTER_BYTES
+                            + " or more: raise that setting, or remove " + DeadLetter.TOPIC_SWITCH);
         }
     }
 

@@ -1,11 +1,19 @@
 package io.gokafka.broker.lifecycle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.record.Header;
 import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.client.Delivery;
+import io.gokafka.client.Producer;
+import io.gokafka.client.ProducerConfig;
+import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.QueueConsumer;
 import io.gokafka.client.Redrive;
 import io.gokafka.tck.consensus.Await;
@@ -16,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -106,5 +115,45 @@ final class RedriveTest extends QueueBrokerFixture {
                     .body()
                     .strip();
         }
+    }
+
+    @Test
+    void aRecordWithTwoLettersIsSentOnce() throws Exception {
+        queue("twins", 1, Map.of());
+        deadLetters("twins", true);
+        send("twins", List.of("a", "b", "c"));
+        for (int letters : List.of(3, 6)) {
+            client.queues().reset("twins", Map.of(new TopicPartition("twins", 0), 0L));
+            try (QueueConsumer worker = worker("twins")) {
+                for (int i = 0; i < 3; i++) {
+                    assertTrue(Await.result(next(worker).reject()).isConfirmed());
+                }
+            }
+            Await.until("the dead letters", () -> end("dlq.twins") == letters);
+        }
+        assertTrue(sendBack("twins", 4).contains("\"sent\":1"));
+        assertTrue(sendBack("twins", 0).contains("\"sent\":1"));
+        assertTrue(sendBack("twins", 3).contains("\"sent\":0"));
+        assertEquals(1, client.queues().redrive(Redrive.of("twins")).sent());
+    }
+
+    @Test
+    void anEarlierLetterThatIsOlderThanItsRecordIsNeitherSentNorPassedOver() {
+        queue("doubt", 1, Map.of());
+        deadLetters("doubt", false);
+        TopicPartition jobs = new TopicPartition("doubt", 0);
+        client.queues().reset("doubt", Map.of(jobs, 0L));
+        send("doubt", List.of("a"));
+        List<Header> headers = new DeadLetter("doubt", jobs, 0, Optional.empty(), 1, "")
+                .withoutCopy(Optional.empty(), 0)
+                .headers();
+        try (Producer producer = client.producer(ProducerConfig.defaults())) {
+            Await.result(producer.send(ProducerRecord.of("dlq.doubt", (byte[]) null, (byte[]) null)
+                    .withHeaders(headers)
+                    .withTimestamp(System.currentTimeMillis() - 600_000)));
+        }
+        assertThrows(RequestException.class, () -> client.queues().redrive(Redrive.of("doubt")));
+        assertEquals(
+                1, client.queues().redrive(Redrive.of("doubt").withForce(true)).sent());
     }
 }

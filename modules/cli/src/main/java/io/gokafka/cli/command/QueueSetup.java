@@ -18,10 +18,14 @@ import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The steps of {@code queues create}. The checks come before the first change, and each step can be repeated. For one use. */
 final class QueueSetup {
@@ -30,10 +34,13 @@ final class QueueSetup {
     static final String MAX_PAUSE = "share.retry.backoff.max.ms";
 
     private static final String START = "share.auto.offset.reset";
+    private static final String TOPICS = "share.queue.topics";
     private static final String MAX_BYTES = "max.message.bytes";
 
-    /** A dead letter is larger than its record by its headers. */
-    private static final long LETTER_OVERHEAD = 64 << 10;
+    /** A dead letter has more headers than its record, and is not compressed. */
+    private static final long LETTER_FACTOR = 8;
+
+    private static final long SMALLEST_BATCH = 1 << 20;
 
     private static final long LARGEST_BATCH = 32 << 20;
 
@@ -64,26 +71,28 @@ final class QueueSetup {
             throw CliException.failed(
                     "'" + Texts.printable(group) + "' is a consumer group; choose another name for the queue");
         }
-        String topic = TargetOptions.checkedTopic(named.or(() -> client.queues().figures(group).stream()
-                        .map(QueueFigures::topic)
-                        .findFirst())
-                .orElse(group));
-        String prefix = deadLetterPrefix();
         List<DescribeConfig.Entry> before = client.groups().settings(group);
+        SequencedSet<String> topics = type.isEmpty() ? new LinkedHashSet<>() : topicsOf(valuesOf(before));
+        String topic = TargetOptions.checkedTopic(named.orElse(topics.isEmpty() ? group : topics.getFirst()));
+        if (topics.add(topic) && topics.size() > 1) {
+            warnings.add("the queue has these topics now: " + String.join(", ", topics));
+        }
+        String prefix = deadLetterPrefix();
         Map<String, String> changed = changedSettings(before, given, prefix);
         Map<String, String> settings = valuesOf(before);
         settings.putAll(changed);
         String letters = settings.getOrDefault(DeadLetter.TOPIC_SETTING, "");
         checkDeadLetterTopic(letters, topic, prefix);
         List<Change> changes = changed.entrySet().stream()
-                .map(each -> new Change(each.getKey(), AlterTopicConfig.Operation.SET, Optional.of(each.getValue())))
+                .map(each -> set(each.getKey(), each.getValue()))
                 .toList();
         client.groups().checkSettings(group, changes);
 
         Metadata.Topic jobs = ensure(topic, partitions.orElse(0), Map.of());
         Map<String, String> ofJobs = valuesOf(client.topics().settings(topic));
         warnAbout(jobs, ofJobs, partitions);
-        long maxBytes = Math.min(LARGEST_BATCH, Long.parseLong(ofJobs.getOrDefault(MAX_BYTES, "0")) + LETTER_OVERHEAD);
+        long maxBytes = Math.clamp(
+                LETTER_FACTOR * Long.parseLong(ofJobs.getOrDefault(MAX_BYTES, "0")), SMALLEST_BATCH, LARGEST_BATCH);
         var _ = ensure(
                 letters,
                 1,
@@ -108,7 +117,24 @@ final class QueueSetup {
                 client.queues().reset(group, Map.of());
             }
         }
+        // Last, or records that were deleted before the queue would count as expired. Earlier versions lack the
+        // setting.
+        if (settings.containsKey(TOPICS)) {
+            client.groups().alterSettings(group, List.of(set(TOPICS, String.join(",", topics))));
+        }
         return new Result(type.isEmpty(), topic, settings, warnings);
+    }
+
+    private static Change set(String name, String value) {
+        return new Change(name, AlterTopicConfig.Operation.SET, Optional.of(value));
+    }
+
+    private SequencedSet<String> topicsOf(Map<String, String> settings) {
+        return Stream.concat(
+                        Stream.of(settings.getOrDefault(TOPICS, "").split(",")).map(String::strip),
+                        client.queues().figures(group).stream().map(QueueFigures::topic))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** A flag comes first, then a value that the group has, then the default of a queue. */
@@ -139,7 +165,7 @@ final class QueueSetup {
         return changed;
     }
 
-    /** A user who may not read the brokers' settings gets their default. */
+    /** The default holds when the brokers do not tell their settings to this user, or are too old to. */
     private String deadLetterPrefix() {
         String usual = "dlq.";
         try {
@@ -150,7 +176,7 @@ final class QueueSetup {
                             .getOrDefault("dead-letter-topic-prefix", usual))
                     .orElse(usual);
         } catch (RequestException e) {
-            if (e.code() != ErrorCode.CLUSTER_DENIED) {
+            if (e.code() != ErrorCode.CLUSTER_DENIED && e.code() != ErrorCode.UNSUPPORTED) {
                 throw e;
             }
             return usual;

@@ -59,6 +59,19 @@ public record QueueRules(int deliveryLimit, Duration retryPause) {
         }
     }
 
+    /** The values of the finished records that no worker can have accepted. */
+    public static Set<String> surelyDead(List<Delivery> deliveries, Map<TopicPartition, List<Stored>> logs) {
+        Set<String> dead = new HashSet<>();
+        logs.values().forEach(log -> log.forEach(each -> dead.add(each.value())));
+        deliveries.stream()
+                .filter(each -> each.mayBe(ACCEPT))
+                .forEach(each -> dead.remove(each.record().value()));
+        deliveries.stream()
+                .filter(each -> each.isConfirmed(REJECT))
+                .forEach(each -> dead.add(each.record().value()));
+        return dead;
+    }
+
     private void checkPair(Delivery one, Delivery other) {
         List<Delivery> both = List.of(one, other);
         boolean isFetchedAfterTheAnswer = other.fetch().sentAt() > one.answeredAt();

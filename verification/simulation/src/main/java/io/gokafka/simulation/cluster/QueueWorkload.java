@@ -35,6 +35,7 @@ final class QueueWorkload {
     private static final List<TopicPartition> JOBS =
             List.of(new TopicPartition(TOPIC, 0), new TopicPartition(TOPIC, 1));
     private static final TopicPartition DEAD_LETTERS = new TopicPartition("dlq.jobs", 0);
+    private static final String DELAY = "delivery.delay.ms";
     private static final int WORKERS = 4;
     private static final Duration WRITERS_PAUSE = Duration.ofMillis(900);
     private static final Duration WORKERS_PAUSE = Duration.ofMillis(200);
@@ -47,6 +48,7 @@ final class QueueWorkload {
     private final List<Application> workers = new ArrayList<>();
     private final QueueRules rules;
     private final Fetcher auditor;
+    private final boolean hasDeadLetters;
 
     QueueWorkload(Cluster cluster) {
         this.cluster = cluster;
@@ -59,7 +61,8 @@ final class QueueWorkload {
         settings.put("share.delivery.count.limit", String.valueOf(deliveryLimit));
         settings.put("share.retry.backoff.ms", String.valueOf(pauseMillis));
         settings.put("share.retry.backoff.max.ms", "1000");
-        settings.put("errors.deadletterqueue.topic.name", DEAD_LETTERS.topic());
+        hasDeadLetters = cluster.any(List.of(true, true, true, false));
+        settings.put("errors.deadletterqueue.topic.name", hasDeadLetters ? DEAD_LETTERS.topic() : "");
         settings.put("errors.deadletterqueue.copy.record.enable", "true");
         boolean clocksJump = cluster.scenario().faults().contains(Fault.CLOCK_JUMP);
         rules = new QueueRules(deliveryLimit, Duration.ofMillis(clocksJump ? 0 : pauseMillis));
@@ -88,7 +91,26 @@ final class QueueWorkload {
                         ? Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.1")
                         : Map.of("retention.ms", "-1"));
         operator.createTopic(
-                DEAD_LETTERS.topic(), 1, Map.of("retention.ms", "-1", "errors.deadletterqueue.group.enable", "true"));
+                DEAD_LETTERS.topic(),
+                1,
+                Map.of(
+                        "retention.ms",
+                        "-1",
+                        "errors.deadletterqueue.group.enable",
+                        "true",
+                        "message.timestamp.type",
+                        "LogAppendTime",
+                        DELAY,
+                        "1h"));
+        // The lowered delay has to pass through the metadata's snapshots and failovers.
+        operator.insist(
+                new AlterTopicConfig(
+                        DEAD_LETTERS.topic(),
+                        List.of(new AlterTopicConfig.Change(
+                                DELAY, AlterTopicConfig.Operation.DELETE, Optional.empty())),
+                        false,
+                        false),
+                ErrorCode.INVALID_CONFIG);
         List<AlterTopicConfig.Change> changes = settings.entrySet().stream()
                 .map(each -> new AlterTopicConfig.Change(
                         each.getKey(), AlterTopicConfig.Operation.SET, Optional.of(each.getValue())))
@@ -112,7 +134,22 @@ final class QueueWorkload {
         stop(workers);
         Set<String> deadLetters =
                 readAll(DEAD_LETTERS).stream().map(Stored::value).collect(Collectors.toSet());
-        rules.check(history.deliveries(), logs, deadLetters);
+        Set<String> dropped = hasDeadLetters ? Set.of() : QueueRules.surelyDead(history.deliveries(), logs);
+        rules.check(history.deliveries(), logs, hasDeadLetters ? deadLetters : dropped);
+        ClusterRun.await(() -> miscounted(operator, dropped.size()));
+    }
+
+    /** A change of the leader may count a record twice, and must not forget one. */
+    private Optional<String> miscounted(Operator operator, int dropped) throws InterruptedException {
+        try {
+            long counted =
+                    figures(operator).stream().mapToLong(QueueFigures::dropped).sum();
+            return (hasDeadLetters ? counted == 0 : counted >= dropped)
+                    ? Optional.empty()
+                    : Optional.of(dropped + " records are dropped, and " + counted + " are counted");
+        } catch (RequestException e) {
+            return Optional.of("the group's figures are not told: " + e.getMessage());
+        }
     }
 
     private static void stop(List<Application> applications) throws InterruptedException {
@@ -132,8 +169,7 @@ final class QueueWorkload {
             throws InterruptedException {
         List<QueueFigures> figures;
         try {
-            figures = operator.askCoordinator(new DescribeShareOffsets(GROUP, Optional.of(JOBS)))
-                    .partitions();
+            figures = figures(operator);
         } catch (RequestException e) {
             return Optional.of("the group's offsets are not told: " + e.getMessage());
         }
@@ -142,6 +178,11 @@ final class QueueWorkload {
                         .anyMatch(record -> record.offset() >= each.startOffset()))
                 .findFirst()
                 .map(each -> "the workers do not finish their records: " + each);
+    }
+
+    private static List<QueueFigures> figures(Operator operator) throws InterruptedException {
+        return operator.askCoordinator(new DescribeShareOffsets(GROUP, Optional.of(JOBS)))
+                .partitions();
     }
 
     /** How many accepts the brokers have confirmed. */

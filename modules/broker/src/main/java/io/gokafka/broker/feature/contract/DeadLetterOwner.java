@@ -2,22 +2,34 @@ package io.gokafka.broker.feature.contract;
 
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Session;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The user who has last chosen a group's dead-letter topic, or switched its copies on. Dead letters are written with that user's rights. A group
+ * The user who has last chosen a group's dead-letter topic, or switched its copies on. Dead letters are written with that user's rights. A setting
  * has no owner when that user had all rights, or when an earlier version stored the settings.
  *
  * @param remote the address from which the user has made the change, for the ACLs that name a host
  */
 public record DeadLetterOwner(String user, String remote, boolean isByCertificate) implements Session {
-    /** The key among the group's stored settings. Clients neither see nor set it. */
-    public static final String KEY = "errors.deadletterqueue.owner";
+    /** The settings that have an owner, each its own. So a user who changes one does not vouch for the other. */
+    public static final List<ShareGroupSetting> OWNED =
+            List.of(ShareGroupSetting.DEAD_LETTER_TOPIC, ShareGroupSetting.DEAD_LETTER_COPY);
 
-    /** The owner in a group's stored settings. */
-    public static Optional<DeadLetterOwner> in(Map<String, String> settings) {
-        return Optional.ofNullable(settings.get(KEY))
+    /** The owner's key among the group's stored settings. Clients neither see nor set such a key. */
+    public static String keyOf(ShareGroupSetting setting) {
+        return setting.key() + ".owner";
+    }
+
+    /** Whether a name is such a key. */
+    public static boolean isKey(String name) {
+        return OWNED.stream().anyMatch(setting -> keyOf(setting).equals(name));
+    }
+
+    /** The owner of one of a group's stored settings. */
+    public static Optional<DeadLetterOwner> of(ShareGroupSetting setting, Map<String, String> settings) {
+        return Optional.ofNullable(settings.get(keyOf(setting)))
                 .map(text -> text.split("\n", 3))
                 .filter(parts -> parts.length == 3)
                 .map(parts -> new DeadLetterOwner(parts[2], parts[1], Boolean.parseBoolean(parts[0])));

@@ -5,10 +5,13 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.contract.ShareGroupConfig.OffsetReset;
+import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The settings that a single share group can have. The names are Kafka's, except those of the retry backoff, which Kafka lacks. */
 public enum ShareGroupSetting {
@@ -51,6 +54,11 @@ public enum ShareGroupSetting {
             "share.partition.max.record.locks",
             "group-share-partition-max-record-locks",
             "The most records of one partition that are in flight."),
+    QUEUE_TOPICS(
+            "share.queue.topics",
+            DescribeConfig.Type.STRING,
+            "",
+            "Topics, separated by commas, whose records count for the group even before a member has fetched. Needs share.auto.offset.reset=earliest."),
     RECORD_LOCK_DURATION(
             "share.record.lock.duration.ms",
             "group-share-record-lock-duration",
@@ -71,6 +79,7 @@ public enum ShareGroupSetting {
             "group-share-session-timeout",
             "A member of the share group without a heartbeat for so many milliseconds is removed.");
 
+    private static final int MAX_TOPICS_LENGTH = 2000;
     private static final String BY_DURATION = "by_duration:";
 
     private final String key;
@@ -147,6 +156,14 @@ public enum ShareGroupSetting {
                                         && TopicNames.problem(text).isEmpty()),
                         value,
                         "a topic's name that does not begin with '__', or nothing");
+            case QUEUE_TOPICS ->
+                require(
+                        value.length() <= MAX_TOPICS_LENGTH
+                                && topics(text).stream()
+                                        .allMatch(
+                                                name -> TopicNames.problem(name).isEmpty()),
+                        value,
+                        "names of topics, separated by commas, with up to " + MAX_TOPICS_LENGTH + " characters");
             default -> {}
         }
     }
@@ -187,5 +204,17 @@ public enum ShareGroupSetting {
         if (!holds) {
             throw invalid("group setting '" + key + "' has the value '" + value + "': allowed is " + allowed);
         }
+    }
+
+    /** The feature level from which all brokers know the setting. */
+    public FeatureLevel needs() {
+        return this == QUEUE_TOPICS ? FeatureLevel.BROKER_CONFIGS : FeatureLevel.QUEUES;
+    }
+
+    /** The names in a value of {@link #QUEUE_TOPICS}. */
+    public static List<String> topics(String value) {
+        return value.isBlank()
+                ? List.of()
+                : Stream.of(value.split(",")).map(String::strip).toList();
     }
 }

@@ -102,6 +102,7 @@ final class ShareKeys {
             case ASSIGNOR_OFFLOAD,
                     AUTO_OFFSET_RESET,
                     ISOLATION_LEVEL,
+                    QUEUE_TOPICS,
                     RENEW_ENABLE,
                     DEAD_LETTER_TOPIC,
                     DEAD_LETTER_COPY -> Optional.empty();

@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.group;
 
-import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
@@ -11,54 +10,56 @@ import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
-import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.state.FeatureLevel;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Keeps a group's dead letters from giving a user a right that the ACLs do not give. Runs on the broker that the user has asked. */
-record DeadLetterGrant(Authorizer authorizer, ClusterImage image) {
+record DeadLetterGrant(Authorizer authorizer, FeatureLevel level) {
     /**
      * Adds the {@link DeadLetterOwner} to a change that names a dead-letter topic or switches copies on.
      *
-     * @throws RequestException {@code TOPIC_DENIED} when the user may not write to the dead-letter topic
+     * @throws RequestException {@code TOPIC_DENIED} when the user may not write to the dead-letter topic, or read a queue's topic
      */
     AlterGroupConfig withOwner(AlterGroupConfig request, RequestContext client) {
-        boolean hasAll = authorizer.hasAll(client);
-        if (request.changes().stream().anyMatch(change -> change.name().equals(DeadLetterOwner.KEY))) {
-            if (hasAll) {
+
+        if (request.changes().stream().anyMatch(change -> DeadLetterOwner.isKey(change.name()))) {
+            if (authorizer.hasAll(client)) {
                 return request; // another broker passes the change on
             }
-            throw new RequestException(ErrorCode.INVALID_CONFIG, "only brokers set " + DeadLetterOwner.KEY);
+            throw new RequestException(ErrorCode.INVALID_CONFIG, "only brokers set the owners of dead letters");
         }
-        Optional<String> named = valueOf(ShareGroupSetting.DEAD_LETTER_TOPIC, request);
-        if (named.isEmpty()
-                && valueOf(ShareGroupSetting.DEAD_LETTER_COPY, request)
-                        .filter(Boolean::parseBoolean)
-                        .isEmpty()) {
-            return request;
+        // A redrive trusts the letters of each topic in which the group has a state.
+        ShareGroupSetting.topics(
+                        valueOf(ShareGroupSetting.QUEUE_TOPICS, request).orElse(""))
+                .forEach(name -> require(client, Right.topic(Operation.READ, name)));
+        AlterGroupConfig owned = request;
+        Optional<String> topic = valueOf(ShareGroupSetting.DEAD_LETTER_TOPIC, request);
+        if (topic.isPresent()) {
+            require(client, Right.topic(Operation.WRITE, topic.get()));
+            owned = plus(owned, ownerOf(ShareGroupSetting.DEAD_LETTER_TOPIC, client));
         }
-        if (hasAll) {
-            return plus(request, new Change(DeadLetterOwner.KEY, AlterTopicConfig.Operation.DELETE, Optional.empty()));
+        boolean copies = valueOf(ShareGroupSetting.DEAD_LETTER_COPY, request)
+                .filter(Boolean::parseBoolean)
+                .isPresent();
+        return copies ? plus(owned, ownerOf(ShareGroupSetting.DEAD_LETTER_COPY, client)) : owned;
+    }
+
+    private void require(RequestContext client, Right right) {
+        authorizer.check(client, right, "AlterGroupConfig").ifPresent(refusal -> {
+            throw refusal.toException();
+        });
+    }
+
+    private Change ownerOf(ShareGroupSetting setting, RequestContext client) {
+        if (authorizer.hasAll(client)) {
+            return new Change(DeadLetterOwner.keyOf(setting), AlterTopicConfig.Operation.DELETE, Optional.empty());
         }
-        String topic = named.orElseGet(() -> image.groupConfigs()
-                .getOrDefault(request.group(), Map.of())
-                .getOrDefault(DeadLetter.TOPIC_SETTING, "")
-                .strip());
-        if (!topic.isEmpty()) {
-            authorizer
-                    .check(client, Right.topic(Operation.WRITE, topic), "AlterGroupConfig")
-                    .ifPresent(refusal -> {
-                        throw refusal.toException();
-                    });
-        }
-        image.level().require(FeatureLevel.BROKER_CONFIGS, "settings of dead letters from others than super users");
+        level.require(FeatureLevel.BROKER_CONFIGS, "settings of dead letters from others than super users");
         DeadLetterOwner owner = new DeadLetterOwner(
                 client.session().user(), client.remote(), client.session().isByCertificate());
-        return plus(
-                request, new Change(DeadLetterOwner.KEY, AlterTopicConfig.Operation.SET, Optional.of(owner.text())));
+        return new Change(DeadLetterOwner.keyOf(setting), AlterTopicConfig.Operation.SET, Optional.of(owner.text()));
     }
 
     private static Optional<String> valueOf(ShareGroupSetting setting, AlterGroupConfig request) {

@@ -67,7 +67,7 @@ final class GroupConfigHandlers {
                                 .map(_ -> setting.usual(times)),
                         setting.usual(ConsumerTimes.defaults())));
         Stream<DescribeConfig.Entry> ofShares = Arrays.stream(ShareGroupSetting.values())
-                .filter(_ -> metadata.image().level().includes(FeatureLevel.QUEUES))
+                .filter(setting -> metadata.image().level().includes(setting.needs()))
                 .map(setting -> ConfigDescription.entry(
                         setting.key(),
                         setting.type(),
@@ -88,7 +88,8 @@ final class GroupConfigHandlers {
     private AlterGroupConfig.Result alter(AlterGroupConfig request, RequestContext context)
             throws InterruptedException {
         metadata.image().level().require(FeatureLevel.GROUP_CONFIGS, "settings of consumer groups");
-        AlterGroupConfig owned = new DeadLetterGrant(authorizer, metadata.image()).withOwner(request, context);
+        AlterGroupConfig owned =
+                new DeadLetterGrant(authorizer, metadata.image().level()).withOwner(request, context);
         AlterGroupConfig.Result altered = leader.apply(
                 owned,
                 () -> metadata.alterConfig(

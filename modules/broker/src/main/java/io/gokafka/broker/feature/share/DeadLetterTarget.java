@@ -11,6 +11,7 @@ import io.gokafka.api.security.SecurityMode;
 import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.SchemaCheck;
 import io.gokafka.broker.security.access.Authorizer;
@@ -21,13 +22,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Where the dead letters of a queue go, and in which form. All of it comes from one image of the metadata.
  *
  * @param wantsCopies whether the group's settings ask for copies
- * @param mayCopy whether the {@link DeadLetterOwner} may read the records
+ * @param mayCopy whether each {@link DeadLetterOwner} may read the records
  */
 record DeadLetterTarget(ClusterImage.Topic topic, TopicConfig config, boolean wantsCopies, boolean mayCopy) {
     private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(5);
@@ -40,18 +40,17 @@ record DeadLetterTarget(ClusterImage.Topic topic, TopicConfig config, boolean wa
     static Optional<DeadLetterTarget> of(ShareServices services, String group, String source) {
         ClusterImage image = services.image();
         ShareGroupConfig settings = services.settings().configOf(image, group);
-        Optional<DeadLetterOwner> owner =
-                DeadLetterOwner.in(image.groupConfigs().getOrDefault(group, Map.of()));
-        Authorizer authorizer = services.kernel().security().authorizer();
-        Predicate<Right> has = right -> owner.isEmpty()
-                || authorizer.mode() == SecurityMode.OFF
-                || authorizer.has(owner.get().context(), right);
+        Map<String, String> stored = image.groupConfigs().getOrDefault(group, Map.of());
+        Optional<DeadLetterOwner> owner = DeadLetterOwner.of(ShareGroupSetting.DEAD_LETTER_TOPIC, stored);
+        boolean mayCopy = DeadLetterOwner.OWNED.stream()
+                .allMatch(setting ->
+                        has(services, DeadLetterOwner.of(setting, stored), Right.topic(Operation.READ, source)));
         return settings.deadLetterTopic().map(name -> {
             services.settings().deadLetterProblem(image, name).ifPresent(problem -> {
                 throw new RequestException(ErrorCode.INVALID_CONFIG, problem);
             });
             for (Right right : List.of(Right.topic(Operation.WRITE, name), Right.topic(Operation.DESCRIBE, source))) {
-                if (!has.test(right)) {
+                if (!has(services, owner, right)) {
                     throw new RequestException(
                             ErrorCode.TOPIC_DENIED,
                             "user '" + Printable.text(owner.orElseThrow().user())
@@ -66,8 +65,15 @@ record DeadLetterTarget(ClusterImage.Topic topic, TopicConfig config, boolean wa
                     DynamicSettings.USUAL_TOPIC.with(
                             image.configsOf(topic, services.kernel().self())),
                     settings.deadLetterCopiesRecord(),
-                    has.test(Right.topic(Operation.READ, source)));
+                    mayCopy);
         });
+    }
+
+    private static boolean has(ShareServices services, Optional<DeadLetterOwner> owner, Right right) {
+        Authorizer authorizer = services.kernel().security().authorizer();
+        return owner.isEmpty()
+                || authorizer.mode() == SecurityMode.OFF
+                || authorizer.has(owner.get().context(), right);
     }
 
     /** A letter in a form that the topic takes and keeps. May ask the schema registry. */

@@ -84,15 +84,24 @@ final class DeadLetters {
     private void takeTurn(ShareQueue queue) {
         Duration pause = Duration.ZERO;
         try {
+            int fitted = MOST_RECORDS;
             for (int i = 0; i < MOST_BATCHES && queue.isOpen(); i++) {
-                List<Range> waiting = queue.look(partition -> partition.deadLetters(MOST_RECORDS));
+                int wanted = Math.min(MOST_RECORDS, 2 * fitted); // the topic may take only small batches
+
+                List<Range> waiting = queue.look(partition -> partition.deadLetters(wanted));
                 if (waiting.isEmpty()) {
                     break;
                 }
                 Optional<DeadLetterTarget> target = DeadLetterTarget.of(
                         services, queue.key().group(), queue.hosted().name().topic());
                 // Removing the group's setting is how an operator gives dead letters up.
-                var _ = target.isPresent() ? queue.archive(write(queue, target.get(), waiting)) : queue.drop(waiting);
+                if (target.isEmpty()) {
+                    var _ = queue.drop(waiting);
+                    continue;
+                }
+                List<Range> written = write(queue, target.get(), waiting);
+                fitted = written.size();
+                var _ = queue.archive(written);
             }
         } catch (InterruptedException | RuntimeException e) {
             pause = PAUSE;

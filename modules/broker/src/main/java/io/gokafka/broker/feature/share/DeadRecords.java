@@ -15,6 +15,9 @@ import java.util.Map;
 
 /** Reads the dead records of a partition for their copies, in ascending order, and within a number of bytes. For one thread. */
 final class DeadRecords {
+    /** What the objects of a decoded header take. */
+    private static final long HEADER_BYTES = 100;
+
     /** What the log has at an offset. */
     sealed interface Found {}
 
@@ -75,7 +78,11 @@ final class DeadRecords {
             if (!wanted.within(record.offset(), record.offset()).isEmpty()) {
                 int bytes = record.bytes().remaining();
                 room -= bytes;
-                found.put(record.offset(), room < 0 ? new NoRoom(bytes) : new Copy(record.decode()));
+                Found one = room < 0 ? new NoRoom(bytes) : new Copy(record.decode());
+                room -= one instanceof Copy(Record copy)
+                        ? HEADER_BYTES * copy.headers().size()
+                        : 0;
+                found.put(record.offset(), one);
             }
         }
         return found;

@@ -32,10 +32,10 @@ final class ShareStateHandlers {
 
     private CompletableFuture<OpenShareState.Result> open(OpenShareState request) {
         require(
-                request.term() > 0
+                request.term() >= 0
                         && request.key().partition() >= 0
                         && request.startOffset().orElse(0) >= 0,
-                "a term is 1 or more; partitions and offsets are 0 or more");
+                "terms, partitions and offsets are 0 or more");
         return coordinators.require(request.key().group()).open(request);
     }
 

@@ -223,6 +223,18 @@ final class GroupOffsetsTest {
     }
 
     @Test
+    void theProgressOfARedriveNeverExpires() {
+        result(world.coordinator().commit(new CommitOffsets("q.redrive", NOBODY, Map.of(ZERO, CommittedOffset.of(5)))));
+        world.jump(RETENTION.multipliedBy(2));
+        world.pass(GroupWorld.TICK);
+        assertEquals(
+                Set.of(ZERO),
+                result(world.coordinator().fetch(new FetchOffsets("q.redrive", Optional.empty())))
+                        .offsets()
+                        .keySet());
+    }
+
+    @Test
     void offsetsOfAGroupWithMembersNeverExpire() {
         SimulatedMember member = new SimulatedMember(world, "a", List.of("t"), false);
         member.heartbeat();

@@ -8,6 +8,7 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.ListShareStates;
 import io.gokafka.broker.fake.TestBatches;
@@ -65,6 +66,17 @@ final class QueueDeadLettersTest extends QueueFixture {
                         "null=null [jobs, 0, 1, workers, 1, Offset rejected by client., too large]",
                         "null=last [jobs, 0, 2, workers, 1, Offset rejected by client.]"),
                 deadLetters());
+    }
+
+    @Test
+    void aTopicIntoWhichNoDeadLetterFitsIsRefused() {
+        for (Map<String, String> unfit : List.of(
+                Map.of("max.message.bytes", "200"),
+                Map.of("cleanup.policy", "compact", "confluent.value.schema.validation", "true"))) {
+            Map<String, String> configs = new HashMap<>(unfit);
+            configs.put(ShareSettings.TAKES_DEAD_LETTERS, "true");
+            assertRefused(ErrorCode.INVALID_CONFIG, new CreateTopic(DEAD, 1, 1, configs, false));
+        }
     }
 
     private void createDeadLetterTopic(Map<String, String> more) {

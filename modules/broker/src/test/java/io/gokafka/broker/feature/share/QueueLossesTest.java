@@ -9,6 +9,7 @@ import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.DeleteRecords;
+import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.PartitionAcknowledgements;
 import io.gokafka.api.request.ShareAcknowledge;
 import io.gokafka.api.request.ShareFetch;
@@ -17,10 +18,12 @@ import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.request.WriteShareStates;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.thread.Worker;
 import io.gokafka.tck.consensus.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -51,6 +54,21 @@ final class QueueLossesTest extends QueueFixture {
         assertEquals(0, figures().expired());
         deleteBefore(3);
         assertEquals(2, figures().expired());
+    }
+
+    @Test
+    void aQueueCountsTheJobsOfItsTopicBeforeAnyFetch() {
+        configure("share.queue.topics", "missing, " + TOPIC);
+        ask(new DescribeShareOffsets(GROUP, Optional.empty())); // creates the topic of the states
+        produce("a", "b", "c");
+        deleteBefore(2);
+        Await.until("the queue has a state", () -> {
+            jobs.forEach(Worker::wake);
+            return !ask(new DescribeShareOffsets(GROUP, Optional.empty()))
+                    .partitions()
+                    .isEmpty();
+        });
+        assertEquals(List.of(2L, 1L), List.of(figures().expired(), figures().waiting()));
     }
 
     @Test

@@ -113,7 +113,7 @@ public enum GroupConfig {
      */
     public static void check(Map<String, String> configs, ConsumerTimes times) {
         configs.forEach((key, value) -> {
-            if (ShareGroupSetting.find(key).isEmpty() && !key.equals(DeadLetterOwner.KEY)) {
+            if (ShareGroupSetting.find(key).isEmpty() && !DeadLetterOwner.isKey(key)) {
                 named(key).check(value, times);
             }
         });

@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.group.config;
 
-import io.gokafka.api.record.DeadLetter;
 import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
@@ -8,6 +7,7 @@ import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.metadata.SettingRules;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Which settings a single group may have.
@@ -19,9 +19,10 @@ import java.util.Map;
 public record GroupConfigRules(ConsumerTimes times, ShareSettings share, FeatureLevel level) implements SettingRules {
     @Override
     public void checkName(String name) {
-        if (ShareGroupSetting.find(name).isPresent()) {
-            level.require(FeatureLevel.QUEUES, "settings of share groups");
-        } else if (name.equals(DeadLetterOwner.KEY)) {
+        Optional<ShareGroupSetting> ofShares = ShareGroupSetting.find(name);
+        if (ofShares.isPresent()) {
+            level.require(ofShares.get().needs(), "settings of share groups");
+        } else if (DeadLetterOwner.isKey(name)) {
             level.require(FeatureLevel.BROKER_CONFIGS, "owners of dead letters");
         } else {
             var _ = GroupConfig.named(name);
@@ -36,8 +37,8 @@ public record GroupConfigRules(ConsumerTimes times, ShareSettings share, Feature
 
     @Override
     public void removeOrphans(Map<String, String> settings) {
-        if (!settings.containsKey(DeadLetter.TOPIC_SETTING)) {
-            settings.remove(DeadLetterOwner.KEY);
-        }
+        DeadLetterOwner.OWNED.stream()
+                .filter(setting -> !settings.containsKey(setting.key()))
+                .forEach(setting -> settings.remove(DeadLetterOwner.keyOf(setting)));
     }
 }

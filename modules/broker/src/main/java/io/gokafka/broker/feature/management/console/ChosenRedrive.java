@@ -73,9 +73,12 @@ final class ChosenRedrive {
             if (letters.isEmpty()) {
                 return new Result(0, chosen.size());
             }
-            transaction.commitOffsets(group, progressAfter(letters.keySet(), offsets));
-            Set<DeadLetter> seen = new HashSet<>();
-            letters.values().removeIf(letter -> letter.topicId().isPresent() && !seen.add(letter));
+            transaction.commitOffsets(group, progressAfter(letters, offsets));
+            Set<String> seen = new HashSet<>();
+            letters.values().removeIf(letter -> letter.topicId().isPresent() && !seen.add(letter.fingerprint()));
+            letters.entrySet()
+                    .removeIf(each ->
+                            RedriveProgress.of(offsets, each.getKey().partition).hasSentRecordOf(each.getValue()));
             for (Place place : letters.keySet()) {
                 open(place, (letter, dead) -> {
                     Metadata.Topic topic = target(letter);
@@ -92,15 +95,15 @@ final class ChosenRedrive {
     }
 
     private Map<TopicPartition, CommittedOffset> progressAfter(
-            Set<Place> sent, Map<TopicPartition, CommittedOffset> before) {
+            Map<Place, DeadLetter> sent, Map<TopicPartition, CommittedOffset> before) {
         Map<TopicPartition, RedriveProgress> after = new HashMap<>();
-        for (Place place : sent) {
+        sent.forEach((place, letter) -> {
             RedriveProgress progress = after.computeIfAbsent(
                     place.partition,
                     letters ->
                             RedriveProgress.of(before, letters).upTo(Positions.find(call, letters, Positions.START)));
-            after.put(place.partition, progress.with(place.offset));
-        }
+            after.put(place.partition, progress.with(place.offset, letter));
+        });
         return after.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> each.getValue().toOffset()));
@@ -125,9 +128,15 @@ final class ChosenRedrive {
             return;
         }
         var _ = this.<DeadLetter>read(new Place(letter.partition(), letter.offset()), (record, topicId) -> {
-                    if (!letter.pointsTo(record, topicId, opened.writtenAt)) {
+                    if (!letter.pointsInto(topicId)) {
                         return Optional.empty();
                     }
+                    letter.doubtAbout(record, opened.writtenAt)
+                            .filter(_ -> !isForced)
+                            .ifPresent(doubt -> {
+                                throw Fields.invalid(
+                                        doubt + "; nothing was sent. Force the redrive to send that record");
+                            });
                     action.run(letter, record);
                     return Optional.of(letter);
                 })
@@ -180,7 +189,13 @@ final class ChosenRedrive {
         if (QueueCalls.figures(call).stream().noneMatch(each -> each.topic().equals(name))) {
             return Optional.of("a letter names topic " + name + ", of which the group has no offsets");
         }
-        if (topic.configs().getOrDefault("cleanup.policy", "").contains("compact")) {
+        if (call.backend()
+                .image()
+                .get()
+                .brokerConfigs()
+                .under(topic.configs(), Optional.of(call.backend().self()))
+                .getOrDefault("cleanup.policy", "")
+                .contains("compact")) {
             return Optional.of("topic " + name + " is compacted, so the records would replace newer values");
         }
         Survey survey = call.survey();
