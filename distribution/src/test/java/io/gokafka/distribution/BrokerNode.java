@@ -61,6 +61,11 @@ public final class BrokerNode {
         environment = Map.of();
     }
 
+    /** From the next start on, the launcher gets these variables instead of the tests' heap and compilers. */
+    public void useEnvironment(Map<String, String> variables) {
+        environment = Map.copyOf(variables);
+    }
+
     /** From the next start on, the broker runs another version. */
     public void use(Image version) {
         image = version;

@@ -1,0 +1,95 @@
+package io.gokafka.distribution.queues;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.TestCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Queues meet the other features on three real brokers. {@code -Dmixed.seed=N} runs both tests with one seed. */
+final class MixedWorkloadIT {
+    /** Draws each feature, and compaction and retention also without each other. A new feature needs a new seed. */
+    private static final long COVERING_SEED = 7799;
+
+    private static final String SEED = "mixed.seed";
+    private static final int MAX_VIOLATIONS_SHOWN = 10;
+    private static final String[] SETTINGS = {
+        "auto-create-topics=false", // Kafka's workers would create a deleted topic before the test does
+        "group-share-heartbeat-interval=500ms",
+        "retention-check-interval=500ms",
+        "share-topic-partitions=3"
+    };
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    @Test
+    @Tag("ci")
+    void everyJobIsAccountedFor() throws IOException {
+        long seed = Long.getLong(SEED, COVERING_SEED);
+        try (TestCluster cluster = TestCluster.ofThree(directory, SETTINGS);
+                MixedWorkload workload = new MixedWorkload(Brokers.of(cluster), seed)) {
+            workload.start();
+            List<MixedWorkload.Result> results = workload.finish();
+            judge(seed, cluster, results);
+            if (seed == COVERING_SEED) {
+                assertEachFeatureHadEffect(results);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    @Tag("long")
+    void everyJobIsAccountedForWhenABrokerIsKilled(long seed) throws IOException {
+        try (TestCluster cluster = TestCluster.ofThree(directory, SETTINGS);
+                MixedWorkload workload = new MixedWorkload(Brokers.of(cluster), seed)) {
+            BrokerNode victim = cluster.node(Math.floorMod(seed, 3));
+            workload.start();
+            workload.writeDuring(victim::kill);
+            victim.start();
+            workload.writeDuring(() -> cluster.awaitReady(victim));
+            judge(seed, cluster, workload.finish());
+        }
+    }
+
+    static LongStream seeds() {
+        Long chosen = Long.getLong(SEED);
+        return chosen == null ? LongStream.rangeClosed(1, Long.getLong("mixed.seeds", 3)) : LongStream.of(chosen);
+    }
+
+    private void judge(long seed, TestCluster cluster, List<MixedWorkload.Result> results) {
+        List<String> violations = new ArrayList<>();
+        for (MixedWorkload.Result result : results) {
+            History history = result.history();
+            String queue = "seed " + seed + ", " + history.settings().name + ": ";
+            System.out.println(queue + history.summary() + ", shares "
+                    + history.shares().stream().map(History.Share::deliveries).toList());
+            Checker.check(history).stream()
+                    .limit(MAX_VIOLATIONS_SHOWN)
+                    .forEach(violation -> violations.add(queue + violation));
+        }
+        assertTrue(violations.isEmpty(), () -> "the logs are in " + directory + "\n" + String.join("\n", violations));
+        cluster.nodes().forEach(node -> assertTrue(node.isRunning(), node::logText));
+    }
+
+    private static void assertEachFeatureHadEffect(List<MixedWorkload.Result> results) {
+        for (Feature feature : Features.all()) {
+            assertTrue(
+                    results.stream()
+                            .anyMatch(result ->
+                                    result.features().contains(feature) && feature.hadEffect(result.history())),
+                    () -> feature + " had no effect in any queue");
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.gokafka.distribution.queues;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** The settings of a queue. Features change them, and the checker reads from them what the queue promises. */
+final class Settings {
+    static final String DELAY = "delivery.delay.ms";
+    static final String LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    static final String COPIES = "errors.deadletterqueue.copy.record.enable";
+
+    final String name;
+    final Map<String, String> topic = new HashMap<>();
+    final Map<String, String> letterTopic = new HashMap<>(Map.of("errors.deadletterqueue.group.enable", "true"));
+    final Map<String, String> group = new HashMap<>(Map.of(
+            "share.auto.offset.reset", "earliest",
+            "share.retry.backoff.ms", "50",
+            "share.delivery.count.limit", Integer.toString(Attempt.DELIVERY_LIMIT)));
+
+    /** Two on each of three brokers, so that partitions compete within a share session. */
+    int partitions = 6;
+
+    int schemaId;
+    boolean transactional;
+
+    /** Whether the topic may remove jobs. In other topics a removed job counts as lost. */
+    boolean removesJobs;
+
+    /** The topic and the group have the same name. */
+    Settings(String name) {
+        this.name = name;
+    }
+
+    String letterTopicName() {
+        return "dlq." + name;
+    }
+
+    long delayMillis() {
+        return Long.parseLong(topic.getOrDefault(DELAY, "0"));
+    }
+
+    boolean hasLetters() {
+        return group.containsKey(LETTER_TOPIC);
+    }
+
+    boolean hasCopies() {
+        return Boolean.parseBoolean(group.get(COPIES));
+    }
+}
