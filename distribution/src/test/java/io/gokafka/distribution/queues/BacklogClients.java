@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.client.ConsumerConfig;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -48,18 +47,11 @@ final class BacklogClients {
                 long from = 9L * JOBS_PER_PARTITION / 10 * i / CONSUMERS;
                 consumers.start(i % 2 == 0 ? () -> consumeWithKafka(brokers, from) : () -> consume(brokers, from));
             }
-            startWorkers(queue);
+            queue.startWorkers(IntStream.range(0, WORKERS), MAX_POLL_RECORDS);
             History history = queue.finish(TIMEOUT);
             System.out.println(history.summary() + ", deliveries " + queue.deliveriesByClient());
             assertEquals(List.of(), Checker.check(history).stream().limit(10).toList());
         }
-    }
-
-    /** Our workers start first. On few cores, Kafka's workers would otherwise take the whole backlog. */
-    private static void startWorkers(TestQueue queue) {
-        queue.startWorkers(IntStream.range(0, WORKERS).filter(number -> number % 2 == 1), MAX_POLL_RECORDS);
-        Await.until("our workers get jobs", TIMEOUT, () -> queue.deliveries() >= PARTITIONS * JOBS_PER_PARTITION / 5);
-        queue.startWorkers(IntStream.range(0, WORKERS).filter(number -> number % 2 == 0), MAX_POLL_RECORDS);
     }
 
     /** Each order of magnitude from 100 B to 1 MB has as many jobs. */

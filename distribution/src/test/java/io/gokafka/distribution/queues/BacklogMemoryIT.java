@@ -97,6 +97,8 @@ final class BacklogMemoryIT {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        // Each of Kafka's clients has a thread. Our clients would share one carrier for each core.
+        command.add("-Djdk.virtualThreadScheduler.parallelism=64");
         command.addAll(List.of("-Xmx4g", "-XX:+ExitOnOutOfMemoryError", "-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(BacklogClients.class.getName(), broker.grpc(), broker.kafka()));
         return new ProcessBuilder(command)

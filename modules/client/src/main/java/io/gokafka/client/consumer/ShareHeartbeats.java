@@ -27,6 +27,9 @@ final class ShareHeartbeats implements Runnable {
     /** Less than a coordinator waits for a member, so that a heartbeat to a dead coordinator leaves time for one to the next. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
+    /** The timeout doubles up to this while answers stay away. Many members that join at once would otherwise all give up before their turns. */
+    private static final Duration MAX_TIMEOUT = TIMEOUT.multipliedBy(8);
+
     private final QueueConfig config;
     private final String member;
     private final Caller caller;
@@ -40,6 +43,7 @@ final class ShareHeartbeats implements Runnable {
     private long intervalNanos = Long.MAX_VALUE;
     private int epoch = ShareGroupHeartbeat.JOIN;
     private int failures;
+    private Duration timeout = TIMEOUT;
 
     ShareHeartbeats(QueueConfig config, String member, Caller caller, Backoff backoff, QueueLoop loop) {
         this.config = config;
@@ -92,14 +96,18 @@ final class ShareHeartbeats implements Runnable {
                 : Optional.empty();
         isSubscribed = subscribes;
         try {
-            ShareGroupHeartbeat.Result result = caller.askOnce(request(epoch, topics), TIMEOUT);
+            ShareGroupHeartbeat.Result result = caller.askOnce(request(epoch, topics), timeout);
             epoch = result.memberEpoch();
             failures = 0;
+            timeout = TIMEOUT;
             loop.heartbeatAnswered(result.assignment());
             intervalNanos = Deadline.nanosOf(result.heartbeatInterval());
             // A thread that began to wait just before the subscription ended has sent no wake-up.
             return !subscribes && wantsRecords() ? 0 : intervalNanos;
         } catch (RequestException e) {
+            if (e.code() == ErrorCode.TIMEOUT && timeout.compareTo(MAX_TIMEOUT) < 0) {
+                timeout = timeout.multipliedBy(2);
+            }
             // A lost answer may have had an assignment. A member that joins is always told its assignment.
             epoch = ShareGroupHeartbeat.JOIN;
             isSubscribed = true; // joining subscribes, so no receiver has to cut the pause short

@@ -19,11 +19,16 @@ import java.util.function.Function;
  * <p>Safe for use by several threads.
  */
 final class LogReader {
+    private static final int LARGE_BYTES = 128 << 10;
+
     private final LogState state;
     private final Database database;
     private final Positions positions;
     private final EntryFinder finder;
     private final ReadHints hints = new ReadHints();
+
+    /** The size of a read is known only afterwards, so the reads before it stand for it. */
+    private volatile int recentBytes;
 
     LogReader(LogState state, Database database) {
         this.state = state;
@@ -33,6 +38,15 @@ final class LogReader {
     }
 
     LogSlice read(long offset, long limitOffset, int maxBytes) {
+        LogSlice slice = recentBytes < LARGE_BYTES
+                ? readHere(offset, limitOffset, maxBytes)
+                : NativeCalls.callLarge(() -> readHere(offset, limitOffset, maxBytes));
+        int earlier = recentBytes / 2;
+        recentBytes = Math.max(earlier, slice.size());
+        return slice;
+    }
+
+    private LogSlice readHere(long offset, long limitOffset, int maxBytes) {
         return consistently(view -> {
             LogBounds bounds = view.bounds();
             new LogChecks(state.id(), bounds).readFrom(offset);
@@ -70,7 +84,8 @@ final class LogReader {
         EntryPosition entry = positions.at(view, index).entry();
         return entry.nextOffset() > limit.offset()
                 ? LogSlice.EMPTY
-                : new DeferredSlice(entry.sizeInBytes(), () -> batchOf(entry), database.readMemory());
+                : new DeferredSlice(
+                        entry.sizeInBytes(), () -> NativeCalls.callLarge(() -> batchOf(entry)), database.readMemory());
     }
 
     private ByteBuffer batchOf(EntryPosition entry) {

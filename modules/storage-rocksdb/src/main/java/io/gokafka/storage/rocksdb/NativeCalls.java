@@ -30,19 +30,23 @@ final class NativeCalls {
     /** As carriers are the process's, so are these. */
     private static final Carriers CARRIERS = Carriers.watched(NativeCalls::beWary);
 
-    private static final Executor POOL = pool();
+    private static final Executor POOL = pool("rocksdb-call-", THREADS);
+
+    /** Few, because each large read also takes native memory. */
+    private static final Executor LARGE_READS = pool("rocksdb-read-", 4);
+
     private static volatile long waryUntil = System.nanoTime();
 
     private NativeCalls() {}
 
-    private static Executor pool() {
+    private static Executor pool(String name, int threads) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
+                threads,
+                threads,
                 10,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(), // of callers who wait
-                Thread.ofPlatform().daemon().name("rocksdb-call-", 0).factory());
+                Thread.ofPlatform().daemon().name(name, 0).factory());
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }
@@ -65,6 +69,11 @@ final class NativeCalls {
         } finally {
             CARRIERS.release();
         }
+    }
+
+    /** Makes a read that copies for milliseconds. On the carriers, the reads of many consumers would hold up each commit. */
+    static <T extends @Nullable Object, E extends Exception> T callLarge(Call<T, E> call) throws E {
+        return Thread.currentThread().isVirtual() ? new HandedCall<>(call).runOn(LARGE_READS) : call.run();
     }
 
     /** Makes a call that takes long, and may wait for other threads: on a platform thread of its own. */

@@ -50,9 +50,14 @@ final class ShareMembership {
     /** The groups that take no new member now, each with the number of operations that need the group empty. */
     private final Map<String, Integer> closed = new ConcurrentHashMap<>();
 
+    /** A member that repeats an unanswered heartbeat waits for the same decision. Repetitions would make a slow group ever slower. */
+    private final Map<MemberKey, Pending> pending = new ConcurrentHashMap<>();
+
     private volatile long expiryDue;
 
     private record MemberKey(String group, String member) {}
+
+    private record Pending(ShareGroupHeartbeat request, CompletableFuture<ShareGroupHeartbeat.Result> answer) {}
 
     ShareMembership(
             GroupWriter writer,
@@ -78,12 +83,24 @@ final class ShareMembership {
         MemberKey key = new MemberKey(request.group(), request.memberId());
         // The decision may take long, and the member is not to blame for that.
         deadlines.computeIfPresent(key, (_, _) -> clock.deadline(config.sessionTimeout()));
+        Pending earlier = pending.get(key);
+        if (earlier != null && earlier.request.equals(request) && !earlier.answer.isDone()) {
+            return earlier.answer.copy();
+        }
+        Pending next = new Pending(request, decide(request, caller, config));
+        pending.put(key, next);
+        var _ = next.answer.whenComplete((_, _) -> pending.remove(key, next));
+        return next.answer.copy();
+    }
+
+    private CompletableFuture<ShareGroupHeartbeat.Result> decide(
+            ShareGroupHeartbeat request, RequestContext caller, ShareGroupConfig config) {
         return writer.decide(
                 request.group(),
                 group -> {
                     refuseConsumerGroup(group);
                     if (request.memberEpoch() == ShareGroupHeartbeat.JOIN) {
-                        admit(group, key.member());
+                        admit(group, request.memberId());
                     }
                     return decisions.heartbeat(group, request, caller, config.heartbeatInterval());
                 },
@@ -161,6 +178,7 @@ final class ShareMembership {
 
     void onLeadership() {
         expiry.abandon();
+        pending.clear();
         deadlines.clear();
         decisions.retain(_ -> false);
     }

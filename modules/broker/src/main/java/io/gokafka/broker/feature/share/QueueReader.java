@@ -14,7 +14,7 @@ import java.util.List;
 final class QueueReader {
     private static final int FIRST_GUESS = 256;
 
-    /** A read is in the heap while its headers are looked at. From 512 KiB on, the collector may give an array a region of its own. */
+    /** A read is in the heap while its headers are looked at. Scattered retries need only a few of its batches. */
     private static final int MAX_READ_BYTES = 500_000;
 
     /**
