@@ -25,7 +25,6 @@ import java.util.function.BiConsumer;
 
 /** One {@link Redrive}. It ends where the dead-letter topic ended at its start, so a record that dies again is not sent in circles. For one use. */
 final class RedriveRun {
-
     private static final int LETTERS_IN_A_TRANSACTION = 500;
     private static final int BYTES_IN_A_TRANSACTION = 16 << 20;
     private static final int NAMED_MISSING = 10;

@@ -115,10 +115,13 @@ final class QueueLossesTest extends QueueFixture {
         List<PartitionAcknowledgements> all = IntStream.range(0, 6)
                 .mapToObj(each -> new PartitionAcknowledgements(new SharedPartition("wide", each), List.of()))
                 .toList();
-        IntStream.range(0, 4).forEach(each -> world.produce("wide", each, TestBatches.plain("first")));
+        // Each partition has a leader and a loaded queue once its first record has come.
+        IntStream.range(0, 6).forEach(each -> world.produce("wide", each, TestBatches.plain("first")));
         int epoch = 0;
-        for (int loaded = 0; loaded < 4; ) {
-            loaded += texts(fetchOne(epoch++, all)).size();
+        for (int loaded = 0; loaded < 6; ) {
+            loaded += fetchOne(epoch++, all).partitions().stream()
+                    .mapToInt(each -> each.acquired().size())
+                    .sum();
         }
         IntStream.range(0, 40).forEach(each -> world.produce("wide", each % 4, TestBatches.plain("p" + each % 4)));
         List<String> turns = new ArrayList<>();
