@@ -32,7 +32,7 @@ public class KafkaRequests extends Measured {
             new Dispatcher(ServerSettings.NAME, Rights.ALL, new Throttle(Quotas.NONE, System::nanoTime));
     private final Login login = Login.as(Session.ANONYMOUS);
     private final Sink sink = new Sink();
-    private final MemoryBudget budget = new MemoryBudget(BUDGET, System::nanoTime);
+    private final RequestMemory budget = new RequestMemory(BUDGET, System::nanoTime);
     private FrameReader reader;
     private AnswerSender sender;
     private Frame frame;
