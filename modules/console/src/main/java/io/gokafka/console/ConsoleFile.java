@@ -19,7 +19,7 @@ public record ConsoleFile(String type, byte[] content) {
             Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");
 
     /** No path of this form can lead out of the folder. */
-    private static final Pattern PATH = Pattern.compile("(?:/[a-z]+){1,2}(?:\\.[a-z]+)?\\.(html|css|js|svg)");
+    private static final Pattern PATH = Pattern.compile("(?:/[a-z-]+){1,2}(?:\\.[a-z]+)?\\.(html|css|js|svg)");
 
     /** The file at the path of a request, if there is one. Safe for use by several threads. */
     public static Optional<ConsoleFile> at(String path) {
