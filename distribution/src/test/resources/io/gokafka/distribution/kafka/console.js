@@ -61,7 +61,7 @@ const scenarios = {
     await see('Offset rejected by client.');
     await use('checkbox', `${name}-0@1`);
     await inspect('queue');
-    await use('button', 'Send chosen dead letters back');
+    await use('button', 'Send back chosen dead letters');
     await use('button', 'Send back');
     await see('Sent 1 dead letter back');
     await see('redriven');

@@ -33,7 +33,7 @@ export function DeadLetters({ name }) {
     return `Sent ${plural(sent, 'dead letter')} back${skipped ? `; ${count(skipped)} had been sent before` : ''}.`;
   };
   const action = html`
-    <${Change} label="Send back" title="Send chosen dead letters back" action=${send}>
+    <${Change} label="Send back" title="Send back chosen dead letters" action=${send}>
       <p>${plural(chosen.length, 'letter')} chosen. Each letter becomes a new job in the topic that it came from.</p>
       <${Check} name="force" label="Force: also when other groups read that topic, or the topic is compacted" />
     <//>`;
