@@ -29,6 +29,7 @@ public final class Story {
         StringBuilder text = new StringBuilder();
         lines.forEach(
                 line -> text.append("%12.4f s  %-12s %s%n".formatted(line.nanos / 1e9, line.who, line.text.get())));
-        return text.toString();
+        // The temporary folder has another name in each run, and equal runs must have equal stories.
+        return text.toString().replaceAll("gokafka-simulation-\\d+", "gokafka-simulation");
     }
 }
