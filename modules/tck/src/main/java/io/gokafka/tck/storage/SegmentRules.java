@@ -40,6 +40,18 @@ public interface SegmentRules extends HasStorage {
     }
 
     @Test
+    default void logThatIsTruncatedToItsDroppedPrefixGrowsAgain() {
+        world().fill(1, 4);
+        world().log().dropPrefix(2);
+        world().log().truncateSuffix(2);
+        checkPieces(world().log());
+        world().reopen();
+        checkPieces(world().log());
+        world().append(Batches.ofSize(2, 3000));
+        checkPieces(world().log());
+    }
+
+    @Test
     default void highestTimestampOfAPieceIsThatOfItsRecords() {
         mixedTimes();
         checkTimes(world().log());
@@ -121,6 +133,7 @@ public interface SegmentRules extends HasStorage {
             LogSegment piece = pieces.get(i);
             assertTrue(i == 0 ? piece.firstIndex() == index : piece.firstIndex() > index, pieces.toString());
             assertEquals(offset, piece.baseOffset(), pieces.toString());
+            assertTrue(piece.sizeInBytes() >= 0, pieces.toString());
             assertEquals(i == pieces.size() - 1, piece.active(), pieces.toString());
             log.entryAtIndex(piece.firstIndex()).ifPresent(e -> assertEquals(piece.baseOffset(), e.baseOffset()));
             index = piece.firstIndex();
