@@ -76,8 +76,10 @@ final class CoordinatorWorld implements AutoCloseable {
         awaitReady();
     }
 
+    /** Asks on the state's thread, behind the changes of role: another thread may still see the readiness of the last term. */
     void awaitReady() {
-        Await.until("the coordinator is ready", machine::isLeaderReady);
+        Await.until(
+                "the coordinator is ready", () -> Await.result(machine.readUnconfirmed(_ -> machine.isLeaderReady())));
     }
 
     /** How many changes were made. */

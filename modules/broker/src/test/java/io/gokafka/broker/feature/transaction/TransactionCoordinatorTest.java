@@ -137,10 +137,13 @@ final class TransactionCoordinatorTest {
         world.partitions.accept(FIRST);
         world.tick();
 
-        awaitMarkers(1);
-        Marker marker = world.partitions.taken.getFirst();
-        assertTrue(
-                marker.coordinatorTerm() > world.partitions.refused.getFirst().coordinatorTerm());
+        // A marker of the earlier term may still be on its way.
+        int earlierTerm = world.partitions.refused.getFirst().coordinatorTerm();
+        Marker marker = Await.value(
+                "a marker of the new term",
+                () -> world.partitions.taken.stream()
+                        .filter(each -> each.coordinatorTerm() > earlierTerm)
+                        .findFirst());
         assertEquals(number, marker.number());
     }
 
@@ -238,8 +241,8 @@ final class TransactionCoordinatorTest {
         ProducerIdentity producer = world.init();
         world.join(producer, FIRST);
         ProducerIdentity renewed = Await.result(world.ends(producer, true, true));
-        world.topics.delete("t");
-        world.topics.create("t"); // its leader may have heard of it before the coordinator, and taken records
+        // The topic is replaced in one step. Its leader may have heard of it before the coordinator, and taken records.
+        world.topics.create("t");
         world.partitions.accept(FIRST);
         Await.until("it has ended", () -> state() == TransactionState.COMMITTED);
 
