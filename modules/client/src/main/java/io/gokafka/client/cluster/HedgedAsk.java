@@ -63,7 +63,10 @@ final class HedgedAsk {
         if (!strangers.isEmpty() && strangers.size() == addresses.size()) {
             throw strangers.getFirst();
         }
-        throw new RequestException(ErrorCode.UNAVAILABLE, "no broker answers: " + String.join("; ", failures));
+        String found = failures.isEmpty()
+                ? addresses + " stayed silent for " + timeout.toMillis() + " ms"
+                : String.join("; ", failures);
+        throw new RequestException(ErrorCode.UNAVAILABLE, "no broker answers: " + found);
     }
 
     private <R extends Response> void submit(Request<R> request, HostPort address, BlockingQueue<Answer<R>> answers) {
