@@ -10,11 +10,18 @@ import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.Producer;
+import io.gokafka.client.ProducerConfig;
+import io.gokafka.client.ProducerRecord;
+import io.gokafka.client.QueueConfig;
+import io.gokafka.client.QueueConsumer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -32,12 +39,7 @@ class DeadLetterRightsIT {
         cluster.gokafka("queues", "create", group, "--topic", secret, "--partitions", "1");
         cluster.gokafka("acls", "allow", user, "--topic", secret, "--operation", "describe");
         try (GokafkaClient client = cluster.grpc(cluster.trust().withPassword(user, SecureCluster.PASSWORD))) {
-            assertEquals(
-                    ErrorCode.TOPIC_DENIED,
-                    assertThrows(
-                                    RequestException.class,
-                                    () -> set(client, group, DeadLetter.TOPIC_SETTING, "dlq.foreign"))
-                            .code());
+            assertDenied(() -> set(client, group, DeadLetter.TOPIC_SETTING, "dlq.foreign"));
             assertEquals(
                     ErrorCode.INVALID_CONFIG,
                     assertThrows(
@@ -62,6 +64,30 @@ class DeadLetterRightsIT {
                 "1");
         assertTrue(letter.contains("__dlq.errors.copy.missing=denied"), letter);
         assertFalse(letter.contains("salary"), letter);
+    }
+
+    @Test
+    void aWorkerBringsNoTopicOfItsOwnToADeadLetterTopicThatIsDeniedToIt(SecureCluster cluster) throws Exception {
+        String group = Kafka.name("queue");
+        String own = Kafka.name("own");
+        String user = cluster.user(group, own);
+        cluster.gokafka("queues", "create", group, "--partitions", "1");
+        try (GokafkaClient client = cluster.grpc(cluster.trust().withPassword(user, SecureCluster.PASSWORD))) {
+            client.topics().create(own, 1, 1, Map.of());
+            try (Producer producer = client.producer(ProducerConfig.defaults())) {
+                producer.send(ProducerRecord.of(own, "key", "invented")).get();
+            }
+            assertDenied(() -> set(client, group, "share.queue.topics", group + "," + own));
+            try (QueueConsumer worker = client.queueConsumer(QueueConfig.of(group, own))) {
+                assertDenied(() -> worker.receive(Kafka.PATIENCE));
+            }
+        }
+    }
+
+    private static void assertDenied(Executable request) {
+        assertEquals(
+                ErrorCode.TOPIC_DENIED,
+                assertThrows(RequestException.class, request).code());
     }
 
     private static void set(GokafkaClient client, String group, String name, String value) {

@@ -13,6 +13,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.RedriveProgress;
 import io.gokafka.client.cluster.Caller;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -82,7 +83,8 @@ public final class Groups {
     }
 
     /**
-     * Sets where a group without members goes on.
+     * Sets where a group without members goes on. When {@linkplain Redrive#progressGroup the progress of a redrive} moves forward, the letters that
+     * the console has sent still count as sent.
      *
      * @param offsets the next offset to read, 0 or more, by partition; those of other partitions stay
      * @throws io.gokafka.api.request.RequestException of code {@code GROUP_NOT_EMPTY} when it has members; of {@code UNKNOWN_TOPIC} or
@@ -90,7 +92,15 @@ public final class Groups {
      */
     public void commit(String group, Map<TopicPartition, Long> offsets) {
         Map<TopicPartition, CommittedOffset> committed = new HashMap<>();
-        offsets.forEach((partition, offset) -> committed.put(partition, CommittedOffset.of(offset)));
+        Map<TopicPartition, CommittedOffset> progress = RedriveProgress.isKeptBy(group) ? offsets(group) : Map.of();
+        offsets.forEach((partition, offset) -> {
+            CommittedOffset before = progress.get(partition);
+            committed.put(
+                    partition,
+                    before != null && offset > before.offset()
+                            ? new CommittedOffset(offset, before.metadata(), 0)
+                            : CommittedOffset.of(offset));
+        });
         caller.ask(new CommitOffsets(group, Optional.empty(), committed)).failures().values().stream()
                 .findFirst()
                 .ifPresent(failure -> {

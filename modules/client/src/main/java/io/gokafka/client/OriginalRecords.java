@@ -26,6 +26,9 @@ final class OriginalRecords {
 
     private record Place(TopicPartition partition, long offset) {}
 
+    /** The record at a letter's place, and the id of its topic. */
+    record Found(Record record, Optional<UUID> topicId) {}
+
     private final Caller caller;
     private final Map<Place, Record> lastBatch = new HashMap<>();
     private final Set<String> deletedTopics = new HashSet<>();
@@ -36,7 +39,7 @@ final class OriginalRecords {
     }
 
     /** Empty only when the record is known to be gone. Throws when that cannot be found out. */
-    Optional<Record> read(DeadLetter letter) {
+    Optional<Found> read(DeadLetter letter) {
         TopicPartition partition = letter.partition();
         Place place = new Place(partition, letter.offset());
         if (!lastBatch.containsKey(place) && !deletedTopics.contains(partition.topic())) {
@@ -51,7 +54,7 @@ final class OriginalRecords {
                 }
             }
         }
-        return Optional.ofNullable(lastBatch.get(place)).filter(_ -> letter.pointsInto(lastTopicId));
+        return Optional.ofNullable(lastBatch.get(place)).map(record -> new Found(record, lastTopicId));
     }
 
     private List<Record> fetch(Place place) {

@@ -38,6 +38,9 @@ final class RedriveRun {
     /** A dead record. Letters without a topic id are told apart by a hash of their copies. */
     private record Origin(TopicPartition partition, long offset, Optional<UUID> topicId, int copyHash) {}
 
+    /** The new record for the letter at an offset. */
+    private record Resend(ProducerRecord record, long letter) {}
+
     private final GokafkaClient client;
     private final Redrive redrive;
     private final OriginalRecords originals;
@@ -96,27 +99,7 @@ final class RedriveRun {
             }
             transaction.commitOffsetsWithMetadata(redrive.progressGroup(), progress);
             transaction.commit();
-        } catch (TransactionAbortedException e) {
-            if (records.size() == 1
-                    && e.getCause() instanceof RequestException cause
-                    && cause.code() == ErrorCode.RECORD_TOO_LARGE) {
-                throw tooLarge(records.getFirst().topic(), progress, cause);
-            }
-            throw e;
         }
-    }
-
-    private RequestException tooLarge(
-            String target, Map<TopicPartition, CommittedOffset> progress, RequestException cause) {
-        Map.Entry<TopicPartition, CommittedOffset> next =
-                progress.entrySet().iterator().next();
-        TopicPartition letters = next.getKey();
-        return new RequestException(
-                ErrorCode.RECORD_TOO_LARGE,
-                "topic '" + target + "' refuses the record of the dead letter at offset "
-                        + (next.getValue().offset() - 1)
-                        + " of " + letters + ": " + cause.failure().message() + ". Raise the topic's max.message.bytes,"
-                        + " or " + passOver(letters, next.getValue().offset()));
     }
 
     private void readAll(
@@ -152,15 +135,43 @@ final class RedriveRun {
                 List<ConsumerRecord> letters = consumer.poll(Duration.ofSeconds(1)).stream()
                         .filter(letter -> letter.offset() < end)
                         .toList();
-                convert(letters, before, sink);
+                convert(letters, before, (records, next) -> send(partition, records, next, sink));
             }
         }
     }
 
+    /** When the target refuses a record's size, sends the records one at a time to find that record. */
+    private void send(
+            TopicPartition letters, List<Resend> records, long next, BiConsumer<List<ProducerRecord>, Long> sink) {
+        try {
+            sink.accept(records.stream().map(Resend::record).toList(), next);
+            sent += records.size();
+        } catch (TransactionAbortedException e) {
+            if (records.isEmpty()
+                    || !(e.getCause() instanceof RequestException cause)
+                    || cause.code() != ErrorCode.RECORD_TOO_LARGE) {
+                throw e;
+            }
+            if (records.size() == 1) {
+                throw tooLarge(letters, records.getFirst(), cause);
+            }
+            records.forEach(one -> send(letters, List.of(one), one.letter + 1, sink));
+            sink.accept(List.of(), next);
+        }
+    }
+
+    private RequestException tooLarge(TopicPartition letters, Resend refused, RequestException cause) {
+        return new RequestException(
+                ErrorCode.RECORD_TOO_LARGE,
+                "topic '" + refused.record.topic() + "' refuses the record of the dead letter at offset "
+                        + refused.letter + " of " + letters + ": "
+                        + cause.failure().message()
+                        + ". Raise the topic's max.message.bytes, or " + passOver(letters, refused.letter + 1));
+    }
+
     /** Passes on records, each time with the offset behind their letters. */
-    private void convert(
-            List<ConsumerRecord> letters, RedriveProgress before, BiConsumer<List<ProducerRecord>, Long> sink) {
-        List<ProducerRecord> records = new ArrayList<>();
+    private void convert(List<ConsumerRecord> letters, RedriveProgress before, BiConsumer<List<Resend>, Long> sink) {
+        List<Resend> records = new ArrayList<>();
         long bytes = 0;
         for (ConsumerRecord letter : letters) {
             Optional<ProducerRecord> record;
@@ -176,17 +187,15 @@ final class RedriveRun {
             long size = record.map(RedriveRun::bytesOf).orElse(0L);
             if (size > LARGE_RECORD && !records.isEmpty()) {
                 sink.accept(records, letter.offset());
-                sent += records.size();
-                records = new ArrayList<>();
+                records.clear();
             }
-            record.ifPresent(records::add);
+            record.ifPresent(one -> records.add(new Resend(one, letter.offset())));
             bytes += size;
             if (size > LARGE_RECORD
                     || bytes >= BYTES_IN_A_TRANSACTION
                     || letter.offset() == letters.getLast().offset()) {
                 sink.accept(records, letter.offset() + 1);
-                sent += records.size();
-                records = new ArrayList<>();
+                records.clear();
                 bytes = 0;
             }
         }
@@ -230,15 +239,18 @@ final class RedriveRun {
     }
 
     private Optional<Record> original(DeadLetter letter, ConsumerRecord read) {
-        Optional<Record> found = originals.read(letter);
-        Optional<String> doubt = found.flatMap(record -> letter.doubtAbout(record, read.timestamp()));
+        Optional<OriginalRecords.Found> found = originals
+                .read(letter)
+                .filter(there -> !letter.isReplacedBy(there.record(), there.topicId(), read.timestamp()));
+        Optional<String> doubt =
+                found.flatMap(there -> letter.doubtAbout(there.record(), there.topicId(), read.timestamp()));
         if (doubt.isPresent() && !redrive.isForced()) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST,
                     doubt.get() + ". Send that record by --force, or "
                             + passOver(read.topicPartition(), read.offset() + 1));
         }
-        return found;
+        return found.map(OriginalRecords.Found::record);
     }
 
     private String passOver(TopicPartition letters, long next) {

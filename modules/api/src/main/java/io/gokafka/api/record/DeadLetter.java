@@ -96,25 +96,31 @@ public record DeadLetter(
     }
 
     /**
-     * Whether the record that stands at the letter's place now is the dead one. The topic may have been deleted and created again.
+     * Whether the record that stands at the letter's place now is known to be another record: the topic was deleted and created again.
      *
      * @param foundIn the id of the topic that has the record
-     */
-    public boolean pointsInto(Optional<UUID> foundIn) {
-        return topicId.isEmpty() || foundIn.isEmpty() || topicId.equals(foundIn);
-    }
-
-    /**
-     * Why the record at the place of a letter without a topic id may be another record; empty when nothing suggests that.
-     *
      * @param writtenAt the letter's timestamp
      */
-    public Optional<String> doubtAbout(Record found, long writtenAt) {
+    public boolean isReplacedBy(Record found, Optional<UUID> foundIn, long writtenAt) {
+        return namesAnotherTopicThan(foundIn) && found.timestamp() > writtenAt;
+    }
+
+    /** Why the record at the letter's place may be another record; empty when nothing suggests that. The parameters are those of {@link #isReplacedBy}. */
+    public Optional<String> doubtAbout(Record found, Optional<UUID> foundIn, long writtenAt) {
+        if (namesAnotherTopicThan(foundIn)) {
+            return Optional.of(
+                    "the topic of " + origin()
+                            + " has another id than its dead letter names: a link has copied the topic, or the topic was created again");
+        }
         return topicId.isPresent() || found.timestamp() <= writtenAt
                 ? Optional.empty()
                 : Optional.of(
                         "the record at " + origin()
                                 + " is younger than its dead letter: the topic was created again, or the producer's clock was ahead");
+    }
+
+    private boolean namesAnotherTopicThan(Optional<UUID> other) {
+        return topicId.isPresent() && other.isPresent() && !topicId.equals(other);
     }
 
     /** A short text that all letters of one record share; empty for a letter without a topic id. */

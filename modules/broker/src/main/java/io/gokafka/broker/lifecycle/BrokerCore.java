@@ -148,7 +148,12 @@ final class BrokerCore implements AutoCloseable {
                 config.id(),
                 identity.metadataVoters(),
                 repairs,
-                () -> ClusterMetadata.create(storage, consensus, config.topics(), InstantSource.system()));
+                () -> ClusterMetadata.create(
+                        storage,
+                        consensus,
+                        config.topics(),
+                        DynamicSettings.topicDefaults(config).retention(),
+                        InstantSource.system()));
         this.peers = new Peers(plugins.betweenBrokers().name(), connections, own.callable(metadata));
         topics.follow(metadata::image);
         security.follow(metadata::image);

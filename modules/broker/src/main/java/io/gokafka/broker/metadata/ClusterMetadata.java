@@ -34,6 +34,7 @@ import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplayLog;
 import io.gokafka.broker.state.StateMachine;
+import io.gokafka.broker.topic.TopicConfig;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -67,6 +68,7 @@ public final class ClusterMetadata implements AutoCloseable {
     private final InstantSource clock;
     private final Consensus consensus;
     private final TopicDefaults defaults;
+    private final TopicConfig.Retention retention;
     private final List<Consumer<ClusterImage>> listeners = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -76,11 +78,17 @@ public final class ClusterMetadata implements AutoCloseable {
     private volatile List<BrokerId> initialVoters = List.of();
     private volatile long heardOfAt;
 
-    private ClusterMetadata(Storage storage, Consensus consensus, TopicDefaults defaults, InstantSource clock) {
+    private ClusterMetadata(
+            Storage storage,
+            Consensus consensus,
+            TopicDefaults defaults,
+            TopicConfig.Retention retention,
+            InstantSource clock) {
         this.storage = storage;
         this.clock = clock;
         this.consensus = consensus;
         this.defaults = defaults;
+        this.retention = retention;
         this.life = begin();
     }
 
@@ -117,8 +125,17 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** Opens the store; nothing is replayed before {@link #open}, except the snapshot. */
     public static ClusterMetadata create(
-            Storage storage, Consensus consensus, TopicDefaults defaults, InstantSource clock) {
-        return new ClusterMetadata(storage, consensus, defaults, clock);
+            Storage storage,
+            Consensus consensus,
+            TopicDefaults defaults,
+            TopicConfig.Retention retention,
+            InstantSource clock) {
+        return new ClusterMetadata(storage, consensus, defaults, retention, clock);
+    }
+
+    /** The retention of a topic that sets none, by this broker's configuration file. */
+    public TopicConfig.Retention defaultRetention() {
+        return retention;
     }
 
     /**
@@ -307,7 +324,7 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link ConfigDecisions#alter}. */
     public CompletableFuture<AlterTopicConfig.Result> alterConfig(AlterTopicConfig request) {
-        return decide(state -> ConfigDecisions.alter(state, request, clock.millis()));
+        return decide(state -> ConfigDecisions.alter(state, request, retention, clock.millis()));
     }
 
     /** See {@link GroupConfigDecisions#alter}. */

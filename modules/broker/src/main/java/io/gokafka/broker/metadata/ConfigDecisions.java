@@ -32,8 +32,9 @@ final class ConfigDecisions {
 
     private ConfigDecisions() {}
 
-    /** Changes settings of a topic; {@code now} is in milliseconds since 1970. */
-    static Decision<AlterTopicConfig.Result> alter(ClusterState state, AlterTopicConfig request, long now) {
+    /** Changes settings of a topic; {@code usual} and {@code now} are those of {@link DelayRules#configure}. */
+    static Decision<AlterTopicConfig.Result> alter(
+            ClusterState state, AlterTopicConfig request, TopicConfig.Retention usual, long now) {
         ClusterImage.Topic topic = TopicDecisions.changeable(state.view(), request.topic());
         checkNamedOnce(request.changes());
         Map<String, String> configs = new TreeMap<>(request.replace() ? Map.of() : topic.configs());
@@ -56,7 +57,7 @@ final class ConfigDecisions {
                 .filter(name -> TopicSetting.isFollowedByLinks(name)
                         && !Objects.equals(configs.get(name), topic.configs().get(name)))
                 .forEach(name -> CopyDecisions.refuseChange(state.view(), topic.name(), "the setting " + name));
-        List<ClusterRecord> records = DelayRules.configure(topic, configs, state.level(), now);
+        List<ClusterRecord> records = DelayRules.configure(topic, configs, state.level(), usual, now);
         boolean unchanged = request.validateOnly() || configs.equals(topic.configs());
         return decision(unchanged ? List.of() : records, new AlterTopicConfig.Result());
     }

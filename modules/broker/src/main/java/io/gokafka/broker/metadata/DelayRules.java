@@ -22,15 +22,19 @@ public final class DelayRules {
     /**
      * The records that give a topic new settings. Before feature level 12, a lower delay is refused if retention could delete the released records at once.
      *
+     * @param usual the retention of a topic that sets none, by this broker's configuration
      * @param now milliseconds since 1970
      */
     public static List<ClusterRecord> configure(
-            ClusterImage.Topic topic, Map<String, String> configs, FeatureLevel level, long now) {
+            ClusterImage.Topic topic,
+            Map<String, String> configs,
+            FeatureLevel level,
+            TopicConfig.Retention usual,
+            long now) {
         ClusterRecord configured = new ClusterRecord.TopicConfigured(topic.id(), configs);
         long before = delayOf(topic.configs());
         if (delayOf(configs) >= before
-                || (!level.includes(FeatureLevel.BROKER_CONFIGS)
-                        && outlasts(DynamicSettings.USUAL_TOPIC.with(configs).retention(), before))) {
+                || (!level.includes(FeatureLevel.BROKER_CONFIGS) && outlasts(retentionOf(configs, usual), before))) {
             return List.of(configured);
         }
         level.require(
@@ -45,6 +49,13 @@ public final class DelayRules {
                 .with(Map.of(TopicSetting.DELIVERY_DELAY, delay))
                 .timestamps()
                 .deliveryDelayMillis();
+    }
+
+    private static TopicConfig.Retention retentionOf(Map<String, String> configs, TopicConfig.Retention usual) {
+        TopicConfig.Retention own = DynamicSettings.USUAL_TOPIC.with(configs).retention();
+        return new TopicConfig.Retention(
+                (configs.containsKey("retention.ms") ? own : usual).maxAgeMillis(),
+                (configs.containsKey("retention.bytes") ? own : usual).maxBytes());
     }
 
     private static boolean outlasts(TopicConfig.Retention retention, long delay) {

@@ -159,7 +159,11 @@ public final class BrokerWorld implements AutoCloseable {
         this.room = room;
         slices = new CountingStorage(storage);
         metadata = ClusterMetadata.create(
-                slices.storage(), consensus, new TopicDefaults(true, 1, 1, 2), InstantSource.system());
+                slices.storage(),
+                consensus,
+                new TopicDefaults(true, 1, 1, 2),
+                TopicConfig.Retention.DEFAULT,
+                InstantSource.system());
         metadata.open(List.of(SELF), true);
         Peers peers = new Peers("grpc", new Unreachable(), metadata::image);
         Await.until("the metadata has a leader", metadata::isLeader);

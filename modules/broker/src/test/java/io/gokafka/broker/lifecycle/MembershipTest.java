@@ -24,6 +24,7 @@ import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.Peers;
+import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -99,8 +100,12 @@ final class MembershipTest {
     }
 
     private static ClusterMetadata metadata(Storage storage, FakeConsensus consensus) {
-        ClusterMetadata metadata =
-                ClusterMetadata.create(storage, consensus, new TopicDefaults(true, 1, 1, 2), InstantSource.system());
+        ClusterMetadata metadata = ClusterMetadata.create(
+                storage,
+                consensus,
+                new TopicDefaults(true, 1, 1, 2),
+                TopicConfig.Retention.DEFAULT,
+                InstantSource.system());
         metadata.open(List.of(SELF, OTHER), false);
         return metadata;
     }

@@ -12,6 +12,7 @@ import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.hosting.Repairs;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.partition.Room;
+import io.gokafka.broker.topic.TopicConfig;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,11 @@ final class MetadataRepairTest {
         FakeConsensus consensus = new FakeConsensus(SELF, false);
         try (Storage empty = new MemoryDisk().open();
                 ClusterMetadata metadata = ClusterMetadata.create(
-                        empty, consensus, new TopicDefaults(true, 1, 1, 2), InstantSource.system());
+                        empty,
+                        consensus,
+                        new TopicDefaults(true, 1, 1, 2),
+                        TopicConfig.Retention.DEFAULT,
+                        InstantSource.system());
                 MetadataRepair _ = new MetadataRepair(
                         SELF,
                         metadata,

@@ -24,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -135,6 +136,56 @@ final class RedriveTest extends QueueBrokerFixture {
         assertTrue(sendBack("twins", 0).contains("\"sent\":1"));
         assertTrue(sendBack("twins", 3).contains("\"sent\":0"));
         assertEquals(1, client.queues().redrive(Redrive.of("twins")).sent());
+    }
+
+    @Test
+    void aLetterThatIsTooLargeIsNamedAndPassingOverItRepeatsNothing() throws Exception {
+        queue("large", 1, Map.of());
+        deadLetters("large", true);
+        send("large", List.of("a", "x".repeat(3000), "b", "c"));
+        try (QueueConsumer worker = worker("large")) {
+            reject("large", worker, 4);
+        }
+        assertTrue(sendBack("large", 3).contains("\"sent\":1"));
+        client.topics()
+                .alterSettings(
+                        "large",
+                        List.of(new AlterTopicConfig.Change(
+                                "max.message.bytes", AlterTopicConfig.Operation.SET, Optional.of("2000"))));
+        Await.until("the limit holds", () -> isRefused("large", "x".repeat(3000)));
+        String refusal = assertThrows(
+                        RequestException.class, () -> client.queues().redrive(Redrive.of("large")))
+                .getMessage();
+        assertTrue(refusal.contains("at offset 1 of dlq.large-0") && refusal.contains("--to 2"), refusal);
+
+        client.groups().commit("large.redrive", Map.of(new TopicPartition("dlq.large", 0), 2L));
+        assertEquals(1, client.queues().redrive(Redrive.of("large")).sent(), "only b is left");
+    }
+
+    private static boolean isRefused(String topic, String value) {
+        try (Producer producer = client.producer(ProducerConfig.defaults())) {
+            return Await.outcome(producer.send(ProducerRecord.of(topic, "key", value)))
+                    instanceof Await.Outcome.Failure<?>;
+        }
+    }
+
+    @Test
+    void aLetterThatNamesTheSourceOfACopiedTopicIsNotPassedOver() {
+        queue("copied", 1, Map.of());
+        deadLetters("copied", false);
+        TopicPartition jobs = new TopicPartition("copied", 0);
+        client.queues().reset("copied", Map.of(jobs, 0L));
+        send("copied", List.of("a"));
+        List<Header> headers = new DeadLetter("copied", jobs, 0, Optional.of(new UUID(7, 7)), 1, "")
+                .withoutCopy(Optional.empty(), 0)
+                .headers();
+        try (Producer producer = client.producer(ProducerConfig.defaults())) {
+            Await.result(producer.send(ProducerRecord.of("dlq.copied", (byte[]) null, (byte[]) null)
+                    .withHeaders(headers)));
+        }
+        assertThrows(RequestException.class, () -> client.queues().redrive(Redrive.of("copied")));
+        assertEquals(
+                1, client.queues().redrive(Redrive.of("copied").withForce(true)).sent());
     }
 
     @Test

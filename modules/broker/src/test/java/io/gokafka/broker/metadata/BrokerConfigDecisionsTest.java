@@ -16,6 +16,7 @@ import io.gokafka.api.request.AlterTopicConfig.Operation;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.TopicConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,10 @@ final class BrokerConfigDecisionsTest {
         assertThrows(
                 RequestException.class,
                 () -> ConfigDecisions.alter(
-                        state, new AlterTopicConfig("t", set("min.compaction.lag.ms", "51"), false, false), 0));
+                        state,
+                        new AlterTopicConfig("t", set("min.compaction.lag.ms", "51"), false, false),
+                        TopicConfig.Retention.DEFAULT,
+                        0));
     }
 
     @Test

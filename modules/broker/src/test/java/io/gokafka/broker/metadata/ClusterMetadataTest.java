@@ -16,6 +16,7 @@ import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.MemoryDisk;
+import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.tck.consensus.Await;
 import java.time.InstantSource;
 import java.util.List;
@@ -34,7 +35,11 @@ final class ClusterMetadataTest {
 
     private ClusterMetadata open() {
         ClusterMetadata metadata = ClusterMetadata.create(
-                disk.open(), new FakeConsensus(SELF, true), new TopicDefaults(true, 1, 1, 2), InstantSource.system());
+                disk.open(),
+                new FakeConsensus(SELF, true),
+                new TopicDefaults(true, 1, 1, 2),
+                TopicConfig.Retention.DEFAULT,
+                InstantSource.system());
         metadata.open(List.of(SELF), true);
         Await.until("the metadata has a leader", metadata::isLeader);
         return metadata;
@@ -59,8 +64,12 @@ final class ClusterMetadataTest {
     void whileALostLogIsFilledAgainNothingIsForgotten() {
         Storage storage = disk.open();
         FakeConsensus consensus = new FakeConsensus(SELF, true);
-        try (ClusterMetadata metadata =
-                ClusterMetadata.create(storage, consensus, new TopicDefaults(true, 1, 1, 2), InstantSource.system())) {
+        try (ClusterMetadata metadata = ClusterMetadata.create(
+                storage,
+                consensus,
+                new TopicDefaults(true, 1, 1, 2),
+                TopicConfig.Retention.DEFAULT,
+                InstantSource.system())) {
             metadata.open(List.of(SELF), true);
             Await.until("the metadata has a leader", metadata::isLeader);
             consensus.setReachable(Set.of(SELF));

@@ -17,6 +17,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.TopicConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,8 @@ final class ConfigDecisionsTest {
     }
 
     private Decision<?> decide(boolean replace, Change... changes) {
-        return ConfigDecisions.alter(state, new AlterTopicConfig("t", List.of(changes), replace, false), 0);
+        return ConfigDecisions.alter(
+                state, new AlterTopicConfig("t", List.of(changes), replace, false), TopicConfig.Retention.DEFAULT, 0);
     }
 
     private Map<String, String> after(boolean replace, Change... changes) {
@@ -136,7 +138,9 @@ final class ConfigDecisionsTest {
             AlterTopicConfig request = new AlterTopicConfig(topic.getKey(), List.of(), false, false);
             assertEquals(
                     topic.getValue(),
-                    assertThrows(RequestException.class, () -> ConfigDecisions.alter(state, request, 0))
+                    assertThrows(
+                                    RequestException.class,
+                                    () -> ConfigDecisions.alter(state, request, TopicConfig.Retention.DEFAULT, 0))
                             .code());
         }
     }
@@ -144,7 +148,9 @@ final class ConfigDecisionsTest {
     @Test
     void aChangeThatIsOnlyValidatedOrChangesNothingIsNotMade() {
         AlterTopicConfig check = new AlterTopicConfig("t", List.of(set("retention.ms", "9")), false, true);
-        assertTrue(ConfigDecisions.alter(state, check, 0).records().isEmpty());
+        assertTrue(ConfigDecisions.alter(state, check, TopicConfig.Retention.DEFAULT, 0)
+                .records()
+                .isEmpty());
         assertTrue(decide(false, set("retention.ms", "5000")).records().isEmpty());
     }
 }

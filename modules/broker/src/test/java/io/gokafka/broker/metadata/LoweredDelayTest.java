@@ -10,6 +10,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
 import io.gokafka.broker.topic.LoweredDelay;
+import io.gokafka.broker.topic.TopicConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -21,8 +22,10 @@ final class LoweredDelayTest {
     private final ClusterRecord.TopicCreated created = new ClusterRecord.TopicCreated(
             "t", ID, 1, Map.of("delivery.delay.ms", "1h"), List.of(List.of(new BrokerId("a"))));
 
+    private TopicConfig.Retention usual = TopicConfig.Retention.DEFAULT;
+
     private List<ClusterRecord> configure(FeatureLevel level, Map<String, String> configs) {
-        return DelayRules.configure(new ClusterImage.Topic(created), configs, level, 77);
+        return DelayRules.configure(new ClusterImage.Topic(created), configs, level, usual, 77);
     }
 
     @Test
@@ -50,6 +53,16 @@ final class LoweredDelayTest {
                                     () -> configure(FeatureLevel.QUEUES, Map.of(retention, "30000")))
                             .code());
         }
+    }
+
+    @Test
+    void besideEarlierBrokersTheBrokersRetentionCountsUnlessTheTopicHasItsOwn() {
+        usual = new TopicConfig.Retention(20_000, TopicConfig.Retention.FOREVER);
+        assertThrows(RequestException.class, () -> configure(FeatureLevel.QUEUES, Map.of()));
+        assertEquals(
+                1, configure(FeatureLevel.QUEUES, Map.of("retention.ms", "-1")).size());
+        usual = new TopicConfig.Retention(TopicConfig.Retention.FOREVER, 30_000);
+        assertThrows(RequestException.class, () -> configure(FeatureLevel.QUEUES, Map.of("retention.ms", "-1")));
     }
 
     private static void replay(ClusterState state, ClusterRecord record) {

@@ -129,12 +129,13 @@ final class QueueSetup {
         return new Change(name, AlterTopicConfig.Operation.SET, Optional.of(value));
     }
 
+    /** A group without a list of topics has the topics that its workers have read. */
     private SequencedSet<String> topicsOf(Map<String, String> settings) {
-        return Stream.concat(
-                        Stream.of(settings.getOrDefault(TOPICS, "").split(",")).map(String::strip),
-                        client.queues().figures(group).stream().map(QueueFigures::topic))
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+        String listed = settings.getOrDefault(TOPICS, "");
+        Stream<String> topics = listed.isEmpty()
+                ? client.queues().figures(group).stream().map(QueueFigures::topic)
+                : Stream.of(listed.split(",")).map(String::strip);
+        return topics.filter(name -> !name.isEmpty()).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** A flag comes first, then a value that the group has, then the default of a queue. */

@@ -12,6 +12,7 @@ import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.state.FeatureLevel;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,10 +21,10 @@ record DeadLetterGrant(Authorizer authorizer, FeatureLevel level) {
     /**
      * Adds the {@link DeadLetterOwner} to a change that names a dead-letter topic or switches copies on.
      *
+     * @param stored the group's settings before the change
      * @throws RequestException {@code TOPIC_DENIED} when the user may not write to the dead-letter topic, or read a queue's topic
      */
-    AlterGroupConfig withOwner(AlterGroupConfig request, RequestContext client) {
-
+    AlterGroupConfig withOwner(AlterGroupConfig request, Map<String, String> stored, RequestContext client) {
         if (request.changes().stream().anyMatch(change -> DeadLetterOwner.isKey(change.name()))) {
             if (authorizer.hasAll(client)) {
                 return request; // another broker passes the change on
@@ -34,6 +35,14 @@ record DeadLetterGrant(Authorizer authorizer, FeatureLevel level) {
         ShareGroupSetting.topics(
                         valueOf(ShareGroupSetting.QUEUE_TOPICS, request).orElse(""))
                 .forEach(name -> require(client, Right.topic(Operation.READ, name)));
+        // The queue's topics decide whose records may reach the dead-letter topic.
+        String kept = request.replace() || changes(ShareGroupSetting.DEAD_LETTER_TOPIC, request)
+                ? ""
+                : stored.getOrDefault(ShareGroupSetting.DEAD_LETTER_TOPIC.key(), "")
+                        .strip();
+        if (!kept.isEmpty() && changes(ShareGroupSetting.QUEUE_TOPICS, request)) {
+            require(client, Right.topic(Operation.WRITE, kept));
+        }
         AlterGroupConfig owned = request;
         Optional<String> topic = valueOf(ShareGroupSetting.DEAD_LETTER_TOPIC, request);
         if (topic.isPresent()) {
@@ -60,6 +69,10 @@ record DeadLetterGrant(Authorizer authorizer, FeatureLevel level) {
         DeadLetterOwner owner = new DeadLetterOwner(
                 client.session().user(), client.remote(), client.session().isByCertificate());
         return new Change(DeadLetterOwner.keyOf(setting), AlterTopicConfig.Operation.SET, Optional.of(owner.text()));
+    }
+
+    private static boolean changes(ShareGroupSetting setting, AlterGroupConfig request) {
+        return request.changes().stream().anyMatch(change -> change.name().equals(setting.key()));
     }
 
     private static Optional<String> valueOf(ShareGroupSetting setting, AlterGroupConfig request) {

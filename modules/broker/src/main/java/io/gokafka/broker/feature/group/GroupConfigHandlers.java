@@ -88,8 +88,9 @@ final class GroupConfigHandlers {
     private AlterGroupConfig.Result alter(AlterGroupConfig request, RequestContext context)
             throws InterruptedException {
         metadata.image().level().require(FeatureLevel.GROUP_CONFIGS, "settings of consumer groups");
-        AlterGroupConfig owned =
-                new DeadLetterGrant(authorizer, metadata.image().level()).withOwner(request, context);
+        AlterGroupConfig owned = new DeadLetterGrant(
+                        authorizer, metadata.image().level())
+                .withOwner(request, metadata.image().groupConfigs().getOrDefault(request.group(), Map.of()), context);
         AlterGroupConfig.Result altered = leader.apply(
                 owned,
                 () -> metadata.alterConfig(

@@ -1,13 +1,19 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.security.access.Authorizer;
+import io.gokafka.broker.text.Printable;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -44,13 +50,36 @@ final class MemberTopics {
 
     private void checkRight(String topic) {
         Optional<Failure> refusal = verdicts.computeIfAbsent(
-                topic,
-                _ -> services.kernel()
-                        .security()
-                        .authorizer()
-                        .check(client, Right.topic(Operation.READ, topic), request));
+                topic, _ -> check(Right.topic(Operation.READ, topic)).or(() -> checkDeadLetters(topic)));
         if (refusal.isPresent()) {
             throw refusal.get().toException();
         }
+    }
+
+    /** By rejecting the records of a topic of its own choice, a member could write anything to the group's dead-letter topic. */
+    private Optional<Failure> checkDeadLetters(String topic) {
+        if (authorizer().hasAll(client)) {
+            return Optional.empty();
+        }
+        Map<String, String> settings = services.image().groupConfigs().getOrDefault(group, Map.of());
+        List<String> listed = ShareGroupSetting.topics(settings.getOrDefault(ShareGroupSetting.QUEUE_TOPICS.key(), ""));
+        String letters = settings.getOrDefault(DeadLetter.TOPIC_SETTING, "").strip();
+        if (listed.isEmpty() || listed.contains(topic) || letters.isEmpty()) {
+            return Optional.empty();
+        }
+        return check(Right.topic(Operation.WRITE, letters))
+                .map(_ -> Failure.of(
+                        ErrorCode.TOPIC_DENIED,
+                        "topic '" + Printable.text(topic) + "' is no topic of the queue '" + Printable.text(group)
+                                + "', and this user may not write to the queue's dead-letter topic:"
+                                + " add the topic by 'gokafka queues create NAME --topic TOPIC'"));
+    }
+
+    private Optional<Failure> check(Right right) {
+        return authorizer().check(client, right, request);
+    }
+
+    private Authorizer authorizer() {
+        return services.kernel().security().authorizer();
     }
 }

@@ -98,7 +98,8 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
         context.addJob(Worker.of("share-stalls", StallReporter.INTERVAL, new StallReporter(services, queues)::look));
         context.addJob(
                 Worker.of("share-progress", ProgressWatch.INTERVAL, new ProgressWatch(services, groups, meter)::look));
-        context.addJob(Worker.of("share-topics", ShareUpkeep.INTERVAL, new QueueTopics(services, coordinators)::look));
+        context.addJob(
+                Worker.of("share-topics", ShareUpkeep.INTERVAL, new QueueTopics(services, meter, coordinators)::look));
         context.provide(QueueUsage.class, upkeep);
     }
 

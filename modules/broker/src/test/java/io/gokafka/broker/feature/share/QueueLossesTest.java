@@ -11,6 +11,7 @@ import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.PartitionAcknowledgements;
+import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.ShareAcknowledge;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareState;
@@ -58,17 +59,26 @@ final class QueueLossesTest extends QueueFixture {
 
     @Test
     void aQueueCountsTheJobsOfItsTopicBeforeAnyFetch() {
-        configure("share.queue.topics", "missing, " + TOPIC);
-        ask(new DescribeShareOffsets(GROUP, Optional.empty())); // creates the topic of the states
-        produce("a", "b", "c");
-        deleteBefore(2);
-        Await.until("the queue has a state", () -> {
+        produce("deleted before the queue", "b");
+        deleteBefore(1);
+        configure("share.queue.topics", "later, " + TOPIC);
+        QueueFigures older = awaitFigures(TOPIC);
+        assertEquals(List.of(0L, 1L), List.of(older.expired(), older.waiting()));
+
+        world.createTopic("later", 1);
+        world.produce("later", 0, TestBatches.plain("a", "b", "c"));
+        ask(new DeleteRecords("later", 0, 2, LONG));
+        QueueFigures younger = awaitFigures("later");
+        assertEquals(List.of(2L, 1L), List.of(younger.expired(), younger.waiting()));
+    }
+
+    private QueueFigures awaitFigures(String topic) {
+        return Await.value("the queue has a state in " + topic, () -> {
             jobs.forEach(Worker::wake);
-            return !ask(new DescribeShareOffsets(GROUP, Optional.empty()))
-                    .partitions()
-                    .isEmpty();
+            return ask(new DescribeShareOffsets(GROUP, Optional.empty())).partitions().stream()
+                    .filter(each -> each.topic().equals(topic))
+                    .findFirst();
         });
-        assertEquals(List.of(2L, 1L), List.of(figures().expired(), figures().waiting()));
     }
 
     @Test

@@ -251,7 +251,8 @@ final class LinkDecisions {
     }
 
     /** Gives a copy the settings of its source. Settings that links do not follow stay. */
-    static List<ClusterRecord> configure(ClusterImage image, UUID id, Map<String, String> followed, long now) {
+    static List<ClusterRecord> configure(
+            ClusterImage image, UUID id, Map<String, String> followed, TopicConfig.Retention usual, long now) {
         Optional<ClusterImage.Topic> topic = image.topic(id);
         if (topic.isEmpty()
                 || image.links()
@@ -268,6 +269,6 @@ final class LinkDecisions {
         }
         TopicConfig.check(configs, true);
         DelayRules.check(configs, image.level());
-        return DelayRules.configure(topic.get(), configs, image.level(), now);
+        return DelayRules.configure(topic.get(), configs, image.level(), usual, now);
     }
 }

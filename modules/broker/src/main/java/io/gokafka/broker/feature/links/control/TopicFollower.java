@@ -10,6 +10,7 @@ import io.gokafka.api.source.SourceTopics;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.topic.TopicConfig;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -96,9 +97,10 @@ record TopicFollower(ClusterCalls cluster, InstantSource clock) {
             var _ = ClusterCalls.committed(cluster.kernel().metadata().growCopy(copy.id(), topic.partitions()));
         }
         Map<String, String> followed = CopiedSettings.of(settings).followed();
-        if (!LinkDecisions.configure(cluster.image(), copy.id(), followed, clock.millis())
+        TopicConfig.Retention usual = cluster.kernel().metadata().defaultRetention();
+        if (!LinkDecisions.configure(cluster.image(), copy.id(), followed, usual, clock.millis())
                 .isEmpty()) {
-            cluster.change(image -> LinkDecisions.configure(image, copy.id(), followed, clock.millis()));
+            cluster.change(image -> LinkDecisions.configure(image, copy.id(), followed, usual, clock.millis()));
         }
     }
 }
