@@ -26,6 +26,9 @@ class RepairIT {
     private static final int RECORDS = 600;
     private static final TopicPartition PARTITION = new TopicPartition("repaired", 0);
 
+    /** Each repair ends when the repaired replica leads again. */
+    static final String QUICK_RETURN = "consensus.jgroups.rebalance-delay=500ms";
+
     @TempDir
     Path directory;
 
@@ -36,7 +39,11 @@ class RepairIT {
     @Test
     void damagedAndIncompleteLogsAreFilledFromTheOtherReplicas() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(
-                        directory, "storage=file", "segment-bytes=1MiB", "storage.file.verify-sealed=true");
+                        directory,
+                        "storage=file",
+                        "segment-bytes=1MiB",
+                        "storage.file.verify-sealed=true",
+                        QUICK_RETURN);
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
             List<String> sent = new ArrayList<>(produce(client, "first", RECORDS));
@@ -54,7 +61,7 @@ class RepairIT {
     /** With the settings that brokers have by themselves: all is in one segment. */
     @Test
     void damageInTheActiveSegmentOfABrokerThatWasStoppedIsRepaired() throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(directory, "storage=file");
+        try (TestCluster cluster = TestCluster.ofThree(directory, "storage=file", QUICK_RETURN);
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
             List<String> sent = new ArrayList<>(produce(client, "first", 100));

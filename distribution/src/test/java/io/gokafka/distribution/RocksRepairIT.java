@@ -13,6 +13,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,12 +48,16 @@ class RocksRepairIT {
                 database -> Files.delete(largest(database, ".sst")),
                 RocksRepairIT::cutTheWriteAheadLog,
                 database -> flipABit(largest(database, "MANIFEST")));
-        try (TestCluster cluster =
-                        TestCluster.ofThree(directory, "storage=rocksdb", "storage.rocksdb.write-buffers=4MiB");
+        try (TestCluster cluster = TestCluster.ofThree(
+                        directory, "storage=rocksdb", "storage.rocksdb.write-buffers=4MiB", RepairIT.QUICK_RETURN);
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(TOPIC, PARTITIONS.size(), 3, Map.of());
+            // Large records fill the write buffers. The traffic has small ones, or each repair would have more to copy
+            // than the last.
+            PARTITIONS.forEach(
+                    partition -> Values.write(client, partition, Collections.nCopies(250, ".".repeat(8_000))));
             List<SteadyTraffic> traffic = PARTITIONS.stream()
-                    .map(partition -> new SteadyTraffic(client, partition, 8_000))
+                    .map(partition -> new SteadyTraffic(client, partition, 100))
                     .toList();
             traffic.forEach(one -> one.awaitMore(200));
             for (int i = 0; i < damages.size(); i++) {
