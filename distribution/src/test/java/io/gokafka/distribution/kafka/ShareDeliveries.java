@@ -210,7 +210,7 @@ final class ShareDeliveries {
         }
     }
 
-    /** Messages are each broker's own. */
+    /** Messages are each broker's own. Kafka's letters lack the topic's id and the record's timestamp. */
     private static String text(ConsumerRecord<String, String> letter) {
         List<String> headers = new ArrayList<>();
         letter.headers()
@@ -218,6 +218,7 @@ final class ShareDeliveries {
                         header.key().endsWith(".message")
                                 ? header.key()
                                 : header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8)));
+        headers.removeIf(header -> header.matches("__dlq\\.errors\\.(topic\\.id|timestamp)=.*"));
         return letter.key() + " " + letter.value() + " "
                 + headers.stream().sorted().toList();
     }

@@ -83,7 +83,7 @@ public final class Groups {
     }
 
     /**
-     * Sets where a group without members goes on. When {@linkplain Redrive#progressGroup the progress of a redrive} moves forward, the letters that
+     * Sets where a group without members goes on. Unless {@linkplain Redrive#progressGroup the progress of a redrive} moves back, the letters that
      * the console has sent still count as sent.
      *
      * @param offsets the next offset to read, 0 or more, by partition; those of other partitions stay
@@ -97,7 +97,7 @@ public final class Groups {
             CommittedOffset before = progress.get(partition);
             committed.put(
                     partition,
-                    before != null && offset > before.offset()
+                    before != null && offset >= before.offset()
                             ? new CommittedOffset(offset, before.metadata(), 0)
                             : CommittedOffset.of(offset));
         });

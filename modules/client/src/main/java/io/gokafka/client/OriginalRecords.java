@@ -26,9 +26,6 @@ final class OriginalRecords {
 
     private record Place(TopicPartition partition, long offset) {}
 
-    /** The record at a letter's place, and the id of its topic. */
-    record Found(Record record, Optional<UUID> topicId) {}
-
     private final Caller caller;
     private final Map<Place, Record> lastBatch = new HashMap<>();
     private final Set<String> deletedTopics = new HashSet<>();
@@ -39,7 +36,7 @@ final class OriginalRecords {
     }
 
     /** Empty only when the record is known to be gone. Throws when that cannot be found out. */
-    Optional<Found> read(DeadLetter letter) {
+    Optional<Record> read(DeadLetter letter) {
         TopicPartition partition = letter.partition();
         Place place = new Place(partition, letter.offset());
         if (!lastBatch.containsKey(place) && !deletedTopics.contains(partition.topic())) {
@@ -54,7 +51,7 @@ final class OriginalRecords {
                 }
             }
         }
-        return Optional.ofNullable(lastBatch.get(place)).map(record -> new Found(record, lastTopicId));
+        return Optional.ofNullable(lastBatch.get(place)).filter(found -> letter.pointsTo(found, lastTopicId));
     }
 
     private List<Record> fetch(Place place) {

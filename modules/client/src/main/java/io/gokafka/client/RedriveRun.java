@@ -239,18 +239,15 @@ final class RedriveRun {
     }
 
     private Optional<Record> original(DeadLetter letter, ConsumerRecord read) {
-        Optional<OriginalRecords.Found> found = originals
-                .read(letter)
-                .filter(there -> !letter.isReplacedBy(there.record(), there.topicId(), read.timestamp()));
-        Optional<String> doubt =
-                found.flatMap(there -> letter.doubtAbout(there.record(), there.topicId(), read.timestamp()));
+        Optional<Record> found = originals.read(letter);
+        Optional<String> doubt = found.flatMap(record -> letter.doubtAbout(record, read.timestamp()));
         if (doubt.isPresent() && !redrive.isForced()) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST,
                     doubt.get() + ". Send that record by --force, or "
                             + passOver(read.topicPartition(), read.offset() + 1));
         }
-        return found.map(OriginalRecords.Found::record);
+        return found;
     }
 
     private String passOver(TopicPartition letters, long next) {

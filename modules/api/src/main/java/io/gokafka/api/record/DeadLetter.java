@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * What the headers of a dead letter say (KIP-1191): which share group gave up which record. Immutable.
  *
  * @param topicId of the record's topic; empty in letters of Apache Kafka and of earlier versions
+ * @param recordTimestamp of the dead record, in milliseconds since 1970; only a letter without a copy has it, and only if the record could be read
  * @param deliveryCount 0 when the letter does not say it
  * @param message why the record is dead
  */
@@ -21,6 +23,7 @@ public record DeadLetter(
         TopicPartition partition,
         long offset,
         Optional<UUID> topicId,
+        OptionalLong recordTimestamp,
         int deliveryCount,
         String message) {
     /** The topic setting that allows dead letters in a topic. */
@@ -43,6 +46,7 @@ public record DeadLetter(
         String topic = text(letter, PREFIX + "topic");
         String partition = text(letter, PREFIX + "partition");
         String offset = text(letter, PREFIX + "offset");
+        String timestamp = text(letter, PREFIX + "timestamp");
         String count = text(letter, PREFIX + "delivery.count");
         if (TopicNames.problem(topic).isPresent() || !partition.matches("\\d{1,9}") || !offset.matches("\\d{1,18}")) {
             return Optional.empty();
@@ -54,6 +58,7 @@ public record DeadLetter(
                 Optional.of(text(letter, PREFIX + "topic.id"))
                         .filter(id -> id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"))
                         .map(UUID::fromString),
+                timestamp.matches("-?\\d{1,18}") ? OptionalLong.of(Long.parseLong(timestamp)) : OptionalLong.empty(),
                 count.matches("\\d{1,9}") ? Integer.parseInt(count) : 0,
                 text(letter, PREFIX + "message")));
     }
@@ -96,31 +101,29 @@ public record DeadLetter(
     }
 
     /**
-     * Whether the record that stands at the letter's place now is known to be another record: the topic was deleted and created again.
+     * Whether the record that stands at the letter's place now may be the dead one. A topic has another id when it was created again, and when a link
+     * has copied it. Only the copy has the dead record's timestamp at that place.
      *
      * @param foundIn the id of the topic that has the record
-     * @param writtenAt the letter's timestamp
      */
-    public boolean isReplacedBy(Record found, Optional<UUID> foundIn, long writtenAt) {
-        return namesAnotherTopicThan(foundIn) && found.timestamp() > writtenAt;
+    public boolean pointsTo(Record found, Optional<UUID> foundIn) {
+        return topicId.isEmpty()
+                || foundIn.isEmpty()
+                || topicId.equals(foundIn)
+                || recordTimestamp.equals(OptionalLong.of(found.timestamp()));
     }
 
-    /** Why the record at the letter's place may be another record; empty when nothing suggests that. The parameters are those of {@link #isReplacedBy}. */
-    public Optional<String> doubtAbout(Record found, Optional<UUID> foundIn, long writtenAt) {
-        if (namesAnotherTopicThan(foundIn)) {
-            return Optional.of(
-                    "the topic of " + origin()
-                            + " has another id than its dead letter names: a link has copied the topic, or the topic was created again");
-        }
+    /**
+     * Why the record at the place of a letter without a topic id may be another record; empty when nothing suggests that.
+     *
+     * @param writtenAt the letter's timestamp
+     */
+    public Optional<String> doubtAbout(Record found, long writtenAt) {
         return topicId.isPresent() || found.timestamp() <= writtenAt
                 ? Optional.empty()
                 : Optional.of(
                         "the record at " + origin()
                                 + " is younger than its dead letter: the topic was created again, or the producer's clock was ahead");
-    }
-
-    private boolean namesAnotherTopicThan(Optional<UUID> other) {
-        return topicId.isPresent() && other.isPresent() && !topicId.equals(other);
     }
 
     /** A short text that all letters of one record share; empty for a letter without a topic id. */
@@ -148,6 +151,7 @@ public record DeadLetter(
                 Header.of(PREFIX + "delivery.count", Integer.toString(deliveryCount)),
                 Header.of(PREFIX + "message", message)));
         topicId.ifPresent(id -> headers.add(Header.of(PREFIX + "topic.id", id.toString())));
+        recordTimestamp.ifPresent(time -> headers.add(Header.of(PREFIX + "timestamp", Long.toString(time))));
         return headers;
     }
 

@@ -24,7 +24,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -158,7 +158,9 @@ final class RedriveTest extends QueueBrokerFixture {
                 .getMessage();
         assertTrue(refusal.contains("at offset 1 of dlq.large-0") && refusal.contains("--to 2"), refusal);
 
-        client.groups().commit("large.redrive", Map.of(new TopicPartition("dlq.large", 0), 2L));
+        for (int repeated = 0; repeated < 2; repeated++) {
+            client.groups().commit("large.redrive", Map.of(new TopicPartition("dlq.large", 0), 2L));
+        }
         assertEquals(1, client.queues().redrive(Redrive.of("large")).sent(), "only b is left");
     }
 
@@ -169,23 +171,32 @@ final class RedriveTest extends QueueBrokerFixture {
         }
     }
 
+    /** The letters and the records have gone to another topic, as by a link. Only the second record is the dead one. */
     @Test
-    void aLetterThatNamesTheSourceOfACopiedTopicIsNotPassedOver() {
+    void inATopicWithAnotherIdTheRecordsTimestampDecides() {
+        long ahead = System.currentTimeMillis() + 60_000;
         queue("copied", 1, Map.of());
         deadLetters("copied", false);
-        TopicPartition jobs = new TopicPartition("copied", 0);
-        client.queues().reset("copied", Map.of(jobs, 0L));
-        send("copied", List.of("a"));
-        List<Header> headers = new DeadLetter("copied", jobs, 0, Optional.of(new UUID(7, 7)), 1, "")
-                .withoutCopy(Optional.empty(), 0)
-                .headers();
-        try (Producer producer = client.producer(ProducerConfig.defaults())) {
-            Await.result(producer.send(ProducerRecord.of("dlq.copied", (byte[]) null, (byte[]) null)
-                    .withHeaders(headers)));
+        sendWithTimestamps("copied", 5_000, ahead);
+        try (QueueConsumer worker = worker("copied")) {
+            reject("copied", worker, 2);
         }
-        assertThrows(RequestException.class, () -> client.queues().redrive(Redrive.of("copied")));
-        assertEquals(
-                1, client.queues().redrive(Redrive.of("copied").withForce(true)).sent());
+        client.topics().delete("copied");
+        queue("copied", 1, Map.of());
+        sendWithTimestamps("copied", 4_000, ahead);
+
+        Redrive.Result result = client.queues().redrive(Redrive.of("copied").withForce(true));
+        assertEquals(1, result.sent());
+        assertEquals(List.of("copied-0@0"), result.firstMissing());
+    }
+
+    private static void sendWithTimestamps(String topic, long... timestamps) {
+        try (Producer producer = client.producer(ProducerConfig.defaults())) {
+            for (long timestamp : timestamps) {
+                Await.result(
+                        producer.send(ProducerRecord.of(topic, "key", "job").withTimestamp(timestamp)));
+            }
+        }
     }
 
     @Test
@@ -195,7 +206,7 @@ final class RedriveTest extends QueueBrokerFixture {
         TopicPartition jobs = new TopicPartition("doubt", 0);
         client.queues().reset("doubt", Map.of(jobs, 0L));
         send("doubt", List.of("a"));
-        List<Header> headers = new DeadLetter("doubt", jobs, 0, Optional.empty(), 1, "")
+        List<Header> headers = new DeadLetter("doubt", jobs, 0, Optional.empty(), OptionalLong.empty(), 1, "")
                 .withoutCopy(Optional.empty(), 0)
                 .headers();
         try (Producer producer = client.producer(ProducerConfig.defaults())) {

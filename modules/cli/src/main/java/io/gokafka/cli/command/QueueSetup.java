@@ -86,7 +86,12 @@ final class QueueSetup {
         List<Change> changes = changed.entrySet().stream()
                 .map(each -> set(each.getKey(), each.getValue()))
                 .toList();
-        client.groups().checkSettings(group, changes);
+        // Earlier versions lack the setting.
+        List<Change> listing =
+                settings.containsKey(TOPICS) ? List.of(set(TOPICS, String.join(",", topics))) : List.of();
+        client.groups()
+                .checkSettings(
+                        group, Stream.concat(changes.stream(), listing.stream()).toList());
 
         Metadata.Topic jobs = ensure(topic, partitions.orElse(0), Map.of());
         Map<String, String> ofJobs = valuesOf(client.topics().settings(topic));
@@ -117,10 +122,9 @@ final class QueueSetup {
                 client.queues().reset(group, Map.of());
             }
         }
-        // Last, or records that were deleted before the queue would count as expired. Earlier versions lack the
-        // setting.
-        if (settings.containsKey(TOPICS)) {
-            client.groups().alterSettings(group, List.of(set(TOPICS, String.join(",", topics))));
+        // Last, so that the brokers do not give the group its offsets before the reset above.
+        if (!listing.isEmpty()) {
+            client.groups().alterSettings(group, listing);
         }
         return new Result(type.isEmpty(), topic, settings, warnings);
     }

@@ -11,6 +11,7 @@ import io.gokafka.broker.partition.SchemaCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Builds one batch of dead letters. For one thread. */
 final class DeadLetterBatch {
@@ -31,27 +32,27 @@ final class DeadLetterBatch {
 
     /** Adds the letters of the first of these records, within about so many bytes. Returns the bytes of a first record that is larger, or 0. */
     int fill(List<Range> ranges, int maxBytes, MemoryBudget reads) {
-        OffsetRanges<Stage> wanted = new OffsetRanges<>();
-        ranges.forEach(range -> wanted.put(range.firstOffset(), range.lastOffset(), range.stage()));
-        DeadRecords originals = new DeadRecords(queue.hosted().reader(), reads, wanted, maxBytes);
+        boolean copies = target.wantsCopies() && target.mayCopy();
+        DeadRecords originals = originals(ranges, copies ? maxBytes : 0, reads);
         for (Range range : ranges) {
             for (long offset = range.firstOffset(); offset <= range.lastOffset(); offset++) {
                 if (!included.isEmpty() && builder.sizeInBytes() >= maxBytes) {
                     return 0;
                 }
-                DeadLetter letter = letter(range, offset);
-                if (!target.wantsCopies() || !target.mayCopy()) {
+                if (!copies) {
+                    Optional<String> missing = target.wantsCopies() ? Optional.of("denied") : Optional.empty();
                     add(
                             range,
                             offset,
-                            letter.withoutCopy(target.wantsCopies() ? Optional.of("denied") : Optional.empty(), now));
+                            letter(range, offset, originals.timestampAt(offset)).withoutCopy(missing, now));
                     continue;
                 }
+                DeadLetter letter = letter(range, offset, OptionalLong.empty());
                 switch (originals.at(offset)) {
                     case DeadRecords.Copy(Record original) -> add(range, offset, letter.withCopy(original, now));
                     case DeadRecords.Unreadable() ->
                         add(range, offset, letter.withoutCopy(Optional.of("unreadable"), now));
-                    case DeadRecords.NoRoom(int bytes) -> {
+                    case DeadRecords.NoRoom(int bytes, long _) -> {
                         return included.isEmpty() ? bytes : 0;
                     }
                 }
@@ -61,8 +62,16 @@ final class DeadLetterBatch {
     }
 
     /** Adds the letter of a range's first record, whose copy does not fit into the dead-letter topic. */
-    void addTooLarge(Range range) {
-        add(range, range.firstOffset(), letter(range, range.firstOffset()).withoutCopy(Optional.of("too large"), now));
+    void addTooLarge(Range range, MemoryBudget reads) {
+        long offset = range.firstOffset();
+        OptionalLong timestamp = originals(List.of(range), 0, reads).timestampAt(offset);
+        add(range, offset, letter(range, offset, timestamp).withoutCopy(Optional.of("too large"), now));
+    }
+
+    private DeadRecords originals(List<Range> ranges, int maxBytes, MemoryBudget reads) {
+        OffsetRanges<Stage> wanted = new OffsetRanges<>();
+        ranges.forEach(range -> wanted.put(range.firstOffset(), range.lastOffset(), range.stage()));
+        return new DeadRecords(queue.hosted().reader(), reads, wanted, maxBytes);
     }
 
     /** The offsets that have a letter, one in each range. */
@@ -75,12 +84,13 @@ final class DeadLetterBatch {
     }
 
     /** The messages are Kafka's: programs may compare them. */
-    private DeadLetter letter(Range range, long offset) {
+    private DeadLetter letter(Range range, long offset, OptionalLong recordTimestamp) {
         return new DeadLetter(
                 queue.key().group(),
                 queue.hosted().name(),
                 offset,
                 Optional.of(queue.key().topicId()),
+                recordTimestamp,
                 range.deliveryCount(),
                 range.stage() == Stage.REJECTED
                         ? "Offset rejected by client."

@@ -143,7 +143,7 @@ final class DeadLetters {
         }
         DeadLetterBatch letter =
                 new DeadLetterBatch(queue, target, schemas, services.clock().millis());
-        letter.addTooLarge(waiting.getFirst());
+        letter.addTooLarge(waiting.getFirst(), services.reads());
         List<Range> written = produce(queue, target.topic(), letter);
         warn(
                 queue,

@@ -12,6 +12,7 @@ import io.gokafka.broker.partition.StoredBatches;
 import io.gokafka.broker.partition.Unfolding;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /** Reads the dead records of a partition for their copies, in ascending order, and within a number of bytes. For one thread. */
 final class DeadRecords {
@@ -27,7 +28,7 @@ final class DeadRecords {
     record Unreadable() implements Found {}
 
     /** The record does not fit into the bytes that are left. */
-    record NoRoom(int bytes) implements Found {}
+    record NoRoom(int bytes, long timestamp) implements Found {}
 
     private final PartitionReader reader;
     private final MemoryBudget memory;
@@ -60,6 +61,15 @@ final class DeadRecords {
         return read.getOrDefault(offset, new Unreadable());
     }
 
+    /** Empty when the record is unreadable. */
+    OptionalLong timestampAt(long offset) {
+        return switch (at(offset)) {
+            case Copy(Record record) -> OptionalLong.of(record.timestamp());
+            case NoRoom(int _, long timestamp) -> OptionalLong.of(timestamp);
+            case Unreadable() -> OptionalLong.empty();
+        };
+    }
+
     private void decode(RecordBatch batch) {
         if (batch.isControl()
                 || wanted.within(batch.baseOffset(), batch.lastOffset()).isEmpty()) {
@@ -78,7 +88,7 @@ final class DeadRecords {
             if (!wanted.within(record.offset(), record.offset()).isEmpty()) {
                 int bytes = record.bytes().remaining();
                 room -= bytes;
-                Found one = room < 0 ? new NoRoom(bytes) : new Copy(record.decode());
+                Found one = room < 0 ? new NoRoom(bytes, record.timestamp()) : new Copy(record.decode());
                 room -= one instanceof Copy(Record copy)
                         ? HEADER_BYTES * copy.headers().size()
                         : 0;

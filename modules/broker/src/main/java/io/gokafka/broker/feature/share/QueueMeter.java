@@ -23,11 +23,13 @@ import io.gokafka.broker.partition.StoredBatches;
 import io.gokafka.broker.partition.Unfolding;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /**
  * Makes the figures of queues from their stored states and from what the partitions' leaders measure. So a queue without workers has figures too.
@@ -65,25 +67,27 @@ final class QueueMeter {
     /** Raises start offsets to the starts of their logs, as far as the leaders answer. Records that were deleted before a reset have not expired. */
     List<ResetShareStates.Start> withinLogs(String group, List<ResetShareStates.Start> starts)
             throws InterruptedException {
-        List<ShareState> states = starts.stream()
-                .map(start -> new ShareState(
-                        new ShareState.Key(group, start.topicId(), start.partition()),
-                        0,
-                        0,
-                        start.offset(),
-                        List.of(),
-                        0,
-                        0))
+        List<ShareState.Key> keys = starts.stream()
+                .map(start -> new ShareState.Key(group, start.topicId(), start.partition()))
                 .toList();
-        Map<ShareState.Key, Measure> measures = measures(states);
-        return states.stream()
-                .map(state -> new ResetShareStates.Start(
-                        state.key().topicId(),
-                        state.key().partition(),
-                        Math.max(
-                                state.endOffset(),
-                                measures.getOrDefault(state.key(), UNKNOWN).logStartOffset())))
+        Map<ShareState.Key, Long> logStarts = logStarts(keys);
+        return IntStream.range(0, keys.size())
+                .mapToObj(i -> new ResetShareStates.Start(
+                        keys.get(i).topicId(),
+                        keys.get(i).partition(),
+                        Math.max(starts.get(i).offset(), logStarts.getOrDefault(keys.get(i), 0L))))
                 .toList();
+    }
+
+    /** The start offsets of the logs whose leaders answer. */
+    Map<ShareState.Key, Long> logStarts(List<ShareState.Key> keys) throws InterruptedException {
+        Map<ShareState.Key, Long> starts = new HashMap<>();
+        measures(keys.stream()
+                        .map(key -> new ShareState(key, 0, 0, 0, List.of(), 0, 0))
+                        .toList())
+                .forEach((key, measure) -> starts.put(key, measure.logStartOffset()));
+        starts.values().removeIf(start -> start < 0);
+        return starts;
     }
 
     private Map<ShareState.Key, Measure> measures(List<ShareState> states) throws InterruptedException {

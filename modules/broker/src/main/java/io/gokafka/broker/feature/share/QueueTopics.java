@@ -3,7 +3,6 @@ package io.gokafka.broker.feature.share;
 import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.OpenShareState;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
@@ -97,16 +96,21 @@ final class QueueTopics {
             Set<ShareState.Key> stored = services.calls().askState(group, new ListShareStates(group)).states().stream()
                     .map(ShareState::key)
                     .collect(Collectors.toSet());
-            List<ResetShareStates.Start> starts = IntStream.range(0, topic.partitionCount())
-                    .filter(partition -> !stored.contains(new ShareState.Key(group, topic.id(), partition)))
-                    .mapToObj(partition -> new ResetShareStates.Start(topic.id(), partition, 0))
+            List<ShareState.Key> missing = IntStream.range(0, topic.partitionCount())
+                    .mapToObj(partition -> new ShareState.Key(group, topic.id(), partition))
+                    .filter(key -> !stored.contains(key))
                     .toList();
             // Records that were deleted before their topic belonged to the queue have not expired.
-            for (ResetShareStates.Start start : isYoungerThanQueue ? starts : meter.withinLogs(group, starts)) {
-                ShareState.Key key = new ShareState.Key(group, topic.id(), start.partition());
-                var _ = services.calls().askState(group, new OpenShareState(key, 0, OptionalLong.of(start.offset())));
+            Map<ShareState.Key, Long> starts = isYoungerThanQueue
+                    ? missing.stream().collect(Collectors.toMap(key -> key, _ -> 0L))
+                    : meter.logStarts(missing);
+            for (ShareState.Key key : missing) {
+                Long start = starts.get(key);
+                if (start != null) {
+                    var _ = services.calls().askState(group, new OpenShareState(key, 0, OptionalLong.of(start)));
+                }
             }
-            return true;
+            return starts.size() == missing.size();
         } catch (RequestException e) {
             LOG.log(
                     System.Logger.Level.DEBUG,

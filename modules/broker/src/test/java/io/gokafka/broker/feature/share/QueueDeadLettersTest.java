@@ -96,7 +96,7 @@ final class QueueDeadLettersTest extends QueueFixture {
                 batch.records()
                         .forEach(record -> found.add(record.keyText() + "=" + record.valueText() + " "
                                 + record.headers().stream()
-                                        .filter(header -> !header.key().endsWith("topic.id"))
+                                        .filter(header -> !header.key().matches(".*(topic.id|timestamp)"))
                                         .map(header -> new String(
                                                 Objects.requireNonNull(header.value()), StandardCharsets.UTF_8))
                                         .toList()));

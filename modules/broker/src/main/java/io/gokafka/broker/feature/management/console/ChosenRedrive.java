@@ -128,10 +128,10 @@ final class ChosenRedrive {
             return;
         }
         var _ = this.<DeadLetter>read(new Place(letter.partition(), letter.offset()), (record, topicId) -> {
-                    if (letter.isReplacedBy(record, topicId, opened.writtenAt)) {
+                    if (!letter.pointsTo(record, topicId)) {
                         return Optional.empty();
                     }
-                    letter.doubtAbout(record, topicId, opened.writtenAt)
+                    letter.doubtAbout(record, opened.writtenAt)
                             .filter(_ -> !isForced)
                             .ifPresent(doubt -> {
                                 throw Fields.invalid(
