@@ -188,8 +188,8 @@ final class ShareAdministration {
         try (Queue queue = new Queue(kafka, name, 1)) {
             Stream<String> defaults = queue.settings().entrySet().stream()
                     .filter(each -> each.getKey().matches("(share|errors)\\..*"))
-                    .filter(each ->
-                            !each.getKey().matches("share\\.(retry|assignor)\\..*")) // ours, and one that Kafka hides
+                    .filter(each -> !each.getKey()
+                            .matches("share\\.(retry|queue|assignor)\\..*")) // ours, and one that Kafka hides
                     .map(Object::toString)
                     .sorted();
             Stream<String> refusals = Stream.of(

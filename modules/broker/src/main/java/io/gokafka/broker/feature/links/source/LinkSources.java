@@ -69,6 +69,12 @@ public final class LinkSources {
         context.requests().addBlocking(ShareSourceSettings.class, sources.exchange::receive);
         context.requests().addBlocking(AskForSourceSettings.class, sources.exchange::supply);
         context.addJob(sources.job);
+        // The job must see each link, or the settings of a link that is deleted soon would stay for the grace period.
+        context.kernel().metadata().onChange(image -> {
+            if (!image.links().links().isEmpty()) {
+                sources.job.wake();
+            }
+        });
         return sources;
     }
 
@@ -139,12 +145,14 @@ public final class LinkSources {
     }
 
     private void reconcile() throws InterruptedException {
-        if (!kernel.metadata().isOfThisLife()) {
-            return;
-        }
+        boolean isCurrent = kernel.metadata().isOfThisLife();
         Set<UUID> named = kernel.metadata().image().links().links().values().stream()
                 .flatMap(link -> idOf(link.source()).stream())
                 .collect(Collectors.toSet());
+        if (!isCurrent) {
+            unused.noteNamed(named);
+            return;
+        }
         try {
             for (UUID id : named) {
                 if (files.read(id).isEmpty()) {

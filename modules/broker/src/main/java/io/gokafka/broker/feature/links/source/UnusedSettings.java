@@ -15,14 +15,18 @@ final class UnusedSettings {
 
     private final Map<UUID, Instant> deleteAt = new HashMap<>();
 
+    /** Notes that a link has named these settings, now or earlier. */
+    void noteNamed(Set<UUID> named) {
+        named.forEach(id -> deleteAt.put(id, Instant.MIN));
+    }
+
     /** The stored settings that a link has named and names no longer, and those that no link has named for {@link #GRACE}. */
     Set<UUID> find(Set<UUID> stored, Set<UUID> named, Instant now) {
+        noteNamed(named);
         deleteAt.keySet().retainAll(stored);
         Set<UUID> unused = new HashSet<>();
         for (UUID id : stored) {
-            if (named.contains(id)) {
-                deleteAt.put(id, Instant.MIN);
-            } else if (!now.isBefore(deleteAt.computeIfAbsent(id, _ -> now.plus(GRACE)))) {
+            if (!named.contains(id) && !now.isBefore(deleteAt.computeIfAbsent(id, _ -> now.plus(GRACE)))) {
                 unused.add(id);
             }
         }
