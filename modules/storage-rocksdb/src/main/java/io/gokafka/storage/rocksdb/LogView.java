@@ -40,7 +40,8 @@ record LogView(
 
     LogView {
         pieces = List.copyOf(pieces);
-        // Nothing was dropped of a piece that begins with the log. The stored start may still count the bytes of a truncated piece.
+        // Nothing was dropped of a piece that begins with the log.
+        // The stored start may still count the bytes of a truncated piece.
         if (start.dropped() != 0 && pieces.getFirst().firstIndex() == start.firstIndex()) {
             start = new Start(start.firstIndex(), start.offset(), start.previousTerm(), 0);
         }
