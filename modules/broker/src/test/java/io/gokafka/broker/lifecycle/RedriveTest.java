@@ -155,7 +155,8 @@ final class RedriveTest extends QueueBrokerFixture {
         Await.until("the limit holds", () -> isRefused("large", "x".repeat(3000)));
         String refusal = assertThrows(
                         RequestException.class, () -> client.queues().redrive(Redrive.of("large")))
-                .getMessage();
+                .failure()
+                .message();
         assertTrue(refusal.contains("at offset 1 of dlq.large-0") && refusal.contains("--to 2"), refusal);
 
         for (int repeated = 0; repeated < 2; repeated++) {
