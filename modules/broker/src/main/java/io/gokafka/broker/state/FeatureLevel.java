@@ -60,7 +60,10 @@ public enum FeatureLevel {
      * The metadata has settings of brokers, lowered delays and the owners of dead letters. A topic's cleanup policy may be empty. Consumer groups
      * keep the ids of their topics, and share groups count dropped and expired records.
      */
-    BROKER_CONFIGS(12, Map.of());
+    BROKER_CONFIGS(12, Map.of()),
+
+    /** Links copy schemas, queues and the settings of groups, and mark what they have copied. Schemas have GUIDs and metadata. */
+    STANDBY(13, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];
