@@ -1,4 +1,6 @@
 package io.gokafka.distribution.kafka;
+import io.gokafka.tck.Await;
+import java.time.Duration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -81,6 +83,42 @@ class DeadLetterRightsIT {
             try (QueueConsumer worker = client.queueConsumer(QueueConfig.of(group, own))) {
                 assertDenied(() -> worker.receive(Kafka.PATIENCE));
             }
+        }
+    }
+
+    @Test
+    void inAGroupWithoutAListOfTopicsADenialOfTheDeadLetterTopicHolds(SecureCluster cluster) throws Exception {
+        String group = Kafka.name("queue");
+        String own = Kafka.name("own");
+        String letters = "dlq." + group;
+        String user = cluster.user(group, own);
+        cluster.gokafka(
+                "groups",
+                "alter",
+                group,
+                "--config",
+                DeadLetter.TOPIC_SETTING + "=" + letters,
+                "--config",
+                "share.auto.offset.reset=earliest");
+        try (GokafkaClient client = cluster.grpc(cluster.trust().withPassword(user, SecureCluster.PASSWORD))) {
+            client.topics().create(own, 1, 1, Map.of());
+            try (Producer producer = client.producer(ProducerConfig.defaults())) {
+                producer.send(ProducerRecord.of(own, "key", "invented")).get();
+            }
+            try (QueueConsumer worker = client.queueConsumer(QueueConfig.of(group, own))) {
+                assertTrue(worker.receive(Kafka.PATIENCE).isPresent(), "as in Kafka, a worker needs no right there");
+            }
+            cluster.gokafka("acls", "deny", user, "--topic", letters, "--operation", "write");
+            Await.until("the worker is refused", () -> isRefused(client, group, own));
+        }
+    }
+
+    private static boolean isRefused(GokafkaClient client, String group, String topic) {
+        try (QueueConsumer worker = client.queueConsumer(QueueConfig.of(group, topic))) {
+            var _ = worker.receive(Duration.ofSeconds(2));
+            return false;
+        } catch (RequestException e) {
+            return e.code() == ErrorCode.TOPIC_DENIED;
         }
     }
 

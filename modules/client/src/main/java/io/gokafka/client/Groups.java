@@ -13,7 +13,6 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListGroups;
-import io.gokafka.api.request.RedriveProgress;
 import io.gokafka.client.cluster.Caller;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -92,15 +91,7 @@ public final class Groups {
      */
     public void commit(String group, Map<TopicPartition, Long> offsets) {
         Map<TopicPartition, CommittedOffset> committed = new HashMap<>();
-        Map<TopicPartition, CommittedOffset> progress = RedriveProgress.isKeptBy(group) ? offsets(group) : Map.of();
-        offsets.forEach((partition, offset) -> {
-            CommittedOffset before = progress.get(partition);
-            committed.put(
-                    partition,
-                    before != null && offset >= before.offset()
-                            ? new CommittedOffset(offset, before.metadata(), 0)
-                            : CommittedOffset.of(offset));
-        });
+        offsets.forEach((partition, offset) -> committed.put(partition, CommittedOffset.of(offset)));
         caller.ask(new CommitOffsets(group, Optional.empty(), committed)).failures().values().stream()
                 .findFirst()
                 .ifPresent(failure -> {

@@ -47,6 +47,15 @@ public record RedriveProgress(long offset, Map<Long, String> sent) {
                                 each -> Long.valueOf(each.group(1)), each -> each.group(2), (first, _) -> first)));
     }
 
+    /** What an operator's reset stores. Unless the reset goes back, the letters that were sent singly still count as sent. */
+    public static CommittedOffset afterReset(CommittedOffset stored, CommittedOffset reset) {
+        return reset.metadata().isEmpty()
+                        && reset.offset() >= stored.offset()
+                        && stored.metadata().startsWith(LIST)
+                ? new CommittedOffset(reset.offset(), stored.metadata(), reset.commitTime(), reset.term())
+                : reset;
+    }
+
     /** Whether the letter at an offset was sent or passed over. */
     public boolean isDone(long letter) {
         return letter < offset || sent.containsKey(letter);

@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.group;
+import io.gokafka.api.request.RedriveProgress;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.TransactionMarker;
@@ -48,7 +49,19 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
                 group,
                 request,
                 now,
-                (partition, offset) -> new GroupRecord.Offset(group.name(), partition, Optional.of(offset)));
+                (partition, offset) -> new GroupRecord.Offset(
+                        group.name(), partition, Optional.of(keepingSentLetters(group, partition, offset))));
+    }
+
+    /** A redrive commits in transactions, so any other commit to its group is a reset. */
+    private static StoredOffset keepingSentLetters(Group group, TopicPartition partition, StoredOffset reset) {
+        StoredOffset before =
+                RedriveProgress.isKeptBy(group.name()) ? group.offsets().get(partition) : null;
+        boolean isOfSameTopic = before != null
+                && before.topic().map(TopicMark::id).equals(reset.topic().map(TopicMark::id));
+        return before != null && isOfSameTopic
+                ? new StoredOffset(RedriveProgress.afterReset(before.offset(), reset.offset()), reset.topic())
+                : reset;
     }
 
     /** The same for offsets that wait for the end of a transaction, of which this is the number. The answer is never empty. */

@@ -64,7 +64,10 @@ final class MemberTopics {
         Map<String, String> settings = services.image().groupConfigs().getOrDefault(group, Map.of());
         List<String> listed = ShareGroupSetting.topics(settings.getOrDefault(ShareGroupSetting.QUEUE_TOPICS.key(), ""));
         String letters = settings.getOrDefault(DeadLetter.TOPIC_SETTING, "").strip();
-        if (listed.isEmpty() || listed.contains(topic) || letters.isEmpty()) {
+        if (listed.contains(topic) || letters.isEmpty()) {
+            return Optional.empty();
+        }
+        if (listed.isEmpty() && !passesDenial(topic, letters)) {
             return Optional.empty();
         }
         return check(Right.topic(Operation.WRITE, letters))
@@ -73,6 +76,12 @@ final class MemberTopics {
                         "topic '" + Printable.text(topic) + "' is no topic of the queue '" + Printable.text(group)
                                 + "', and this user may not write to the queue's dead-letter topic:"
                                 + " add the topic by 'gokafka queues create NAME --topic TOPIC'"));
+    }
+
+    /** Kafka's workers need no right on the dead-letter topic. So without a list of topics, only an ACL that denies counts. */
+    private boolean passesDenial(String topic, String letters) {
+        return authorizer().isDenied(client, Right.topic(Operation.WRITE, letters))
+                && authorizer().has(client, Right.topic(Operation.WRITE, topic));
     }
 
     private Optional<Failure> check(Right right) {
