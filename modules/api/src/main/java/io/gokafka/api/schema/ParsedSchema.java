@@ -38,6 +38,31 @@ public interface ParsedSchema {
     /** The schema for {@code normalize=true}: what has no meaningful order is sorted. Both schemas read and write the same records. */
     ParsedSchema normalized();
 
+    /**
+     * The schema that a registry stores for a client's text. Confluent's clients count only the messages that a Protobuf text declares,
+     * and {@link #decode} also counts the entries of maps, as protoc does. In the text of the result, both counts give each message the
+     * index that the client writes. The other formats return this schema.
+     */
+    default ParsedSchema asDeclared() {
+        return this;
+    }
+
+    /**
+     * As {@link #normalized}, for a client that asks for the normalization itself. Confluent's Java serializer then counts no entry of a
+     * Protobuf map, although its text declares the entries.
+     */
+    default ParsedSchema normalizedByClient() {
+        return asDeclared().normalized();
+    }
+
+    /**
+     * A digest for finding a version of a subject that has another {@link #identity}, and reads and writes the same records. For Avro, the
+     * digest covers the schema with its referenced types written out. Empty when the identity alone finds all such versions.
+     */
+    default Optional<String> resolvedIdentity() {
+        return Optional.empty();
+    }
+
     /** The answer to {@code format=serialized}: a {@code FileDescriptorProto} in Base64 for Protobuf. Empty for the other formats. */
     default Optional<String> serializedText() {
         return Optional.empty();

@@ -36,4 +36,21 @@ public interface SchemaFormat {
      * @throws SchemaException.LimitExceeded when the schema is beyond {@link SchemaLimits}
      */
     ParsedSchema parse(String text, List<ReferencedSchema> references);
+
+    /**
+     * As {@link #parse}, for a schema that a registry holds already. Other registries have fewer rules, so this method accepts more texts.
+     * A text that {@link #parse} accepts gives the same schema here. If the format cannot use a well-formed text, the result refuses each
+     * record and each comparison with the reason.
+     */
+    default ParsedSchema parseRegistered(String text, List<ReferencedSchema> references) {
+        return parse(text, references);
+    }
+
+    /**
+     * A stored text in a spelling that Confluent's clients parse. The meaning and the message indexes stay. Needs no references, and returns
+     * a text that it cannot parse unchanged.
+     */
+    default String portableText(String text) {
+        return text;
+    }
 }

@@ -12,7 +12,8 @@ import org.apache.avro.Schema.Field;
 /**
  * Decides whether a reader's schema reads all that a writer's schema writes, by "Schema Resolution" of Avro's specification.
  *
- * <p>The verdicts are those of the library's {@code SchemaCompatibility}, which a test checks. That class is not used, as its work has no
+ * <p>The verdicts are those of the library's {@code SchemaCompatibility}, which a test checks. But a default that does not
+ * fit its type counts as none, because the reader fails on it. That class is not used, as its work has no
  * bound, and it does not name a field inside a union.
  */
 final class AvroComparison {
@@ -145,6 +146,15 @@ final class AvroComparison {
                     findings.either(
                             "give the field a \"default\", or name its earlier name in \"aliases\"",
                             "keep the field, or remove it after a version that gives it a \"default\""));
+        } else if (!new Defaults(findings).isUsable(field)) {
+            findings.add(
+                    path,
+                    "READER_FIELD_MISSING_DEFAULT_VALUE",
+                    "the field's default in " + findings.reader() + " does not fit the type " + describe(field.schema())
+                            + ", and the field is missing in " + findings.writer(),
+                    findings.either(
+                            "give the field a \"default\" of its type",
+                            "keep the field, or remove it after a version whose \"default\" fits"));
         }
     }
 

@@ -20,6 +20,12 @@ public final class AvroFormat implements SchemaFormat {
     @Override
     public ParsedSchema parse(String text, List<ReferencedSchema> references) {
         SchemaLimits.checkSize(text, references);
-        return Parsing.guarded(() -> AvroSchema.parse(text, List.copyOf(references)));
+        return Parsing.guarded(() -> AvroSchema.parse(text, List.copyOf(references), true));
+    }
+
+    @Override
+    public ParsedSchema parseRegistered(String text, List<ReferencedSchema> references) {
+        SchemaLimits.checkSize(text, references);
+        return Parsing.guarded(() -> AvroSchema.parse(text, List.copyOf(references), false));
     }
 }

@@ -1,9 +1,9 @@
 package io.gokafka.schema.formats.avro;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.gokafka.api.schema.Incompatibility;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.ReferencedSchema;
+import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.schema.formats.common.Digest;
@@ -12,10 +12,8 @@ import io.gokafka.schema.formats.common.JsonReader;
 import io.gokafka.schema.formats.common.JsonWriter;
 import io.gokafka.schema.formats.common.Parsing;
 import io.gokafka.schema.formats.common.Records;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.avro.Schema;
 
 /** A parsed Avro schema. Its text is what Avro's library prints, with referenced types by name. */
@@ -30,36 +28,12 @@ final class AvroSchema implements ParsedSchema {
         this.references = references;
     }
 
-    static AvroSchema parse(String source, List<ReferencedSchema> references) {
-        Set<String> defined = new HashSet<>();
-        // Defaults stay unchecked, as in Confluent's registry, where many schemas have a wrong one.
-        Schema.Parser parser = new Schema.Parser(new RecursiveTypes(defined)).setValidateDefaults(false);
-        for (ReferencedSchema reference : references) {
-            Parsing.inReference(
-                    reference.name(),
-                    () -> Parsing.guarded(() -> parser.parseInternal(checked(reference.text(), defined, true))));
-        }
-        Set<String> referenced = Set.copyOf(defined);
-        Schema schema = parser.parseInternal(checked(source, defined, false));
-        String text = print(
-                schema,
-                parser.getTypes().values().stream()
-                        .filter(type -> referenced.contains(type.getFullName()))
-                        .toList());
+    /** See {@link AvroTexts#parse}. */
+    static AvroSchema parse(String source, List<ReferencedSchema> references, boolean isNew) {
+        AvroTexts.Result parsed = AvroTexts.parse(source, references, isNew);
         // The stored text must parse again, and can be longer than the source.
-        SchemaLimits.checkSize(text, references);
-        return new AvroSchema(schema, text, references);
-    }
-
-    private static String checked(String source, Set<String> defined, boolean isReference) {
-        JsonNode tree = JsonReader.schema(source);
-        AvroSyntax.check(source, tree, defined, isReference);
-        return source;
-    }
-
-    @SuppressWarnings("deprecation") // the library has no other way to print a type by its name
-    private static String print(Schema schema, List<Schema> referenced) {
-        return schema.toString(referenced, false);
+        SchemaLimits.checkSize(parsed.text(), references);
+        return new AvroSchema(parsed.schema(), parsed.text(), references);
     }
 
     @Override
@@ -82,10 +56,21 @@ final class AvroSchema implements ParsedSchema {
         return Digest.of(text);
     }
 
+    /** The library prints each type at its first use. A schema that is too deep in this form has no twin without references. */
+    @Override
+    public Optional<String> resolvedIdentity() {
+        try {
+            return Optional.of(
+                    Parsing.guarded(() -> Digest.of(JsonWriter.sorted(JsonReader.schema(schema.toString())))));
+        } catch (SchemaException _) {
+            return Optional.empty();
+        }
+    }
+
     /** The library prints Avro's own attributes in a fixed order, and the other properties in the order in which it has read them. */
     @Override
     public ParsedSchema normalized() {
-        return Parsing.guarded(() -> parse(JsonWriter.sorted(JsonReader.schema(text)), references));
+        return Parsing.guarded(() -> parse(JsonWriter.sorted(JsonReader.schema(text)), references, false));
     }
 
     @Override

@@ -6,11 +6,15 @@ import io.gokafka.schema.formats.common.JsonReader;
 import io.gokafka.schema.formats.common.Parsing;
 import io.gokafka.schema.formats.common.Words;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.apache.avro.SchemaParseException;
 
 /** Finds the mistakes in an Avro schema before the library does, whose messages have no line and column. */
 final class AvroSyntax {
@@ -23,11 +27,21 @@ final class AvroSyntax {
 
     private final String text;
     private final Set<String> defined;
-    private final boolean isReference;
+    private final boolean checksNames;
     private final List<String> path = new ArrayList<>();
 
-    private AvroSyntax(String text, Set<String> defined, boolean isReference) {
-        this.isReference = isReference;
+    private final Set<String> ownNames = new HashSet<>();
+
+    /** The place of the first use of each name that was not defined by then. */
+    private final Map<Use, List<String>> earlyUses = new LinkedHashMap<>();
+
+    /** The place of each type's second definition. */
+    private final Map<String, List<String>> repeated = new HashMap<>();
+
+    private record Use(String name, String fullName) {}
+
+    private AvroSyntax(String text, Set<String> defined, boolean checksNames) {
+        this.checksNames = checksNames;
         this.text = text;
         this.defined = defined;
     }
@@ -36,10 +50,44 @@ final class AvroSyntax {
      * Checks one text.
      *
      * @param defined the full names of the referenced types; gets the names that this text defines
-     * @param isReference whether the text may repeat a record of another reference, as the schemas of generated classes do
+     * @param checksNames whether names may have only the usual characters
      */
-    static void check(String text, JsonNode tree, Set<String> defined, boolean isReference) {
-        new AvroSyntax(text, defined, isReference).type(tree, "");
+    static AvroSyntax check(String text, Set<String> defined, boolean checksNames) {
+        AvroSyntax syntax = new AvroSyntax(text, defined, checksNames);
+        syntax.type(JsonReader.schema(text), "");
+        syntax.earlyUses.forEach((use, place) -> {
+            if (!defined.contains(use.fullName()) && !defined.contains(use.name())) {
+                throw JsonReader.invalidAt(
+                        text,
+                        place,
+                        "the type '" + Words.clip(use.name())
+                                + "' is not defined: use a primitive type, define the type, or add a reference to its schema");
+            }
+        });
+        return syntax;
+    }
+
+    /** The full names of the types that the text defines. */
+    Set<String> ownNames() {
+        return ownNames;
+    }
+
+    /** Whether the text uses a type before the type's definition. */
+    boolean hasEarlyUse() {
+        return !earlyUses.isEmpty();
+    }
+
+    /** The library's refusal of the text, with the place if the library has refused a second definition. */
+    SchemaException explain(SchemaParseException refusal) {
+        String name = String.valueOf(refusal.getMessage()).replace("Can't redefine: ", "");
+        List<String> place = repeated.get(name);
+        return place == null
+                ? new SchemaException.InvalidSchema(Words.reason(refusal))
+                : JsonReader.invalidAt(
+                        text,
+                        place,
+                        "the type " + Words.clip(name)
+                                + " is defined twice, and the definitions differ: use its name the second time");
     }
 
     /** Returns the name by which a union tells the type from its other branches. */
@@ -82,9 +130,8 @@ final class AvroSyntax {
         }
         String full = fullName(name, namespace);
         if (!defined.contains(full) && !defined.contains(name)) {
-            throw invalid(
-                    "the type '" + Words.clip(name)
-                            + "' is not defined: use a primitive type, define the type before its use, or add a reference to its schema");
+            earlyUses.computeIfAbsent(new Use(name, full), _ -> List.copyOf(path));
+            return full;
         }
         return defined.contains(full) ? full : name;
     }
@@ -116,13 +163,13 @@ final class AvroSyntax {
         path.add("name");
         checkName(full.substring(dot + 1));
         if (full.length() > Parsing.MAX_NAME_LENGTH
-                || !NAMESPACE.matcher(namespace).matches()) {
+                || (checksNames && !NAMESPACE.matcher(namespace).matches())) {
             throw invalid("the namespace '" + Words.clip(namespace) + "' is not allowed: use letters, digits, '_' and"
                     + " '.', and at most " + Parsing.MAX_NAME_LENGTH + " characters with the name");
         }
-        // The library accepts a type again only if both definitions are equal.
-        if (!defined.add(full) && !isReference && !kind.equals("enum") && !kind.equals("fixed")) {
-            throw invalid("the type " + full + " is defined twice: use its name the second time");
+        ownNames.add(full);
+        if (!defined.add(full)) {
+            repeated.putIfAbsent(full, List.copyOf(path));
         }
         path.removeLast();
         switch (kind) {
@@ -172,7 +219,8 @@ final class AvroSyntax {
     }
 
     private void checkName(String name) {
-        if (name.length() > Parsing.MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
+        if (name.length() > Parsing.MAX_NAME_LENGTH
+                || (checksNames && !NAME.matcher(name).matches())) {
             throw invalid("the name '" + Words.clip(name) + "' is not allowed: use at most " + Parsing.MAX_NAME_LENGTH
                     + " letters, digits and '_', and begin with no digit");
         }

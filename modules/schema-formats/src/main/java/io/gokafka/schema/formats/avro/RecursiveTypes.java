@@ -1,6 +1,7 @@
 package io.gokafka.schema.formats.avro;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.apache.avro.NameValidator;
@@ -13,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  * the record is complete. The library's own resolution walks all types once for each type, which takes minutes for a large schema.
  */
 final class RecursiveTypes extends ParseContext {
-    private final Set<String> defined;
+    private final Set<String> defined = new HashSet<>();
     private final Map<String, Schema> twins = new HashMap<>();
 
-    /**
-     * A context that checks no names, as {@link AvroSyntax} does that.
-     *
-     * @param defined the full names of all types of the texts that have been checked
-     */
-    RecursiveTypes(Set<String> defined) {
+    /** A context that checks no names, as {@link AvroSyntax} does that. */
+    RecursiveTypes() {
         super(NameValidator.NO_VALIDATION);
-        this.defined = defined;
+    }
+
+    /** Learns the full names of the types of the next text. */
+    void expect(Set<String> names) {
+        defined.addAll(names);
     }
 
     @Override
@@ -44,6 +45,7 @@ final class RecursiveTypes extends ParseContext {
             twin.setFields(type.getFields().stream()
                     .map(field -> new Schema.Field(field, field.schema()))
                     .toList());
+            twin.addAllProps(type);
             type.getAliases().forEach(alias -> twin.addAlias(alias, ""));
         }
     }

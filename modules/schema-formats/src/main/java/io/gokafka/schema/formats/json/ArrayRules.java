@@ -3,11 +3,15 @@ package io.gokafka.schema.formats.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Findings;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Compares the items of arrays. */
 record ArrayRules(JsonComparison comparison, Subschema reader, Writes writes, FieldPath path) {
+    private static final String UNEVALUATED = "unevaluatedItems";
+
     void check() {
         int positions = Stream.concat(Stream.of(reader), writes.parts().stream())
                 .mapToInt(schema -> schema.list("prefixItems").size())
@@ -25,9 +29,8 @@ record ArrayRules(JsonComparison comparison, Subschema reader, Writes writes, Fi
         if (reader.singles.containsKey("contains") && writes.parts().stream().noneMatch(this::hasSameContains)) {
             comparison.notProven(path, "CONTAINS_CHANGED", "contains");
         }
-        if (!reader.single("unevaluatedItems").orElse(Subschema.TRUE).acceptsAll()
-                && writes.parts().stream().noneMatch(this::hasSameUnevaluated)) {
-            comparison.notProven(path, "UNEVALUATED_ITEMS_CHANGED", "unevaluatedItems");
+        if (!reader.single(UNEVALUATED).orElse(Subschema.TRUE).acceptsAll() && !acceptsUnevaluated(maxItems)) {
+            comparison.notProven(path, "UNEVALUATED_ITEMS_CHANGED", UNEVALUATED);
         }
     }
 
@@ -60,23 +63,34 @@ record ArrayRules(JsonComparison comparison, Subschema reader, Writes writes, Fi
                         >= part.get("maxContains").asInt(Integer.MAX_VALUE);
     }
 
-    private boolean hasSameUnevaluated(Subschema part) {
-        return comparison.haveSame("unevaluatedItems", reader, part)
-                && evaluated(reader) >= evaluated(part)
-                && (usesContains(reader) || !usesContains(part));
+    private boolean acceptsUnevaluated(int maxItems) {
+        Evaluation evaluation = new Evaluation(comparison, writes);
+        Set<Subschema> certain = evaluation.certain(reader);
+        Subschema rest = reader.single(UNEVALUATED).orElseThrow();
+        return evaluated(reader, certain) >= maxItems
+                || evaluation.counterparts(reader, UNEVALUATED).stream()
+                        .anyMatch(part -> evaluatesAllOf(certain, part, Evaluation.unconditional(part)))
+                || writes.parts().stream()
+                        .anyMatch(part -> comparison.accepts(
+                                        rest, Writes.of(part.single(UNEVALUATED).orElse(Subschema.TRUE)))
+                                && evaluatesAllOf(certain, part, evaluation.possible(part)));
     }
 
     /** The items that {@code contains} finds count as evaluated. */
-    private boolean usesContains(Subschema schema) {
-        return comparison.inPlaceClosure(schema).stream().anyMatch(one -> one.singles.containsKey("contains"));
+    private boolean evaluatesAllOf(Set<Subschema> certain, Subschema part, Collection<Subschema> written) {
+        return evaluated(reader, certain) >= evaluated(part, written)
+                && written.stream()
+                        .filter(one -> one.singles.containsKey("contains"))
+                        .allMatch(one -> certain.stream().anyMatch(read -> comparison.haveSame("contains", read, one)));
     }
 
-    /** How many items the schema's other keywords look at. */
-    private int evaluated(Subschema schema) {
-        return comparison.inPlaceClosure(schema).stream()
-                .mapToInt(one -> one.singles.containsKey("items")
-                        ? Integer.MAX_VALUE
-                        : one.list("prefixItems").size())
+    /** How many items the subschemas of a schema look at, before the schema's own {@code unevaluatedItems}. */
+    private static int evaluated(Subschema owner, Collection<Subschema> subschemas) {
+        return subschemas.stream()
+                .mapToInt(one ->
+                        one.singles.containsKey("items") || (!one.equals(owner) && one.singles.containsKey(UNEVALUATED))
+                                ? Integer.MAX_VALUE
+                                : one.list("prefixItems").size())
                 .max()
                 .orElse(0);
     }

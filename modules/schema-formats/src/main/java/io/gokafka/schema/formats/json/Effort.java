@@ -5,7 +5,7 @@ import io.gokafka.api.schema.SchemaException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Bounds the work of validating values and of matching patterns, for one record or one comparison. For one thread. */
 final class Effort {
@@ -15,7 +15,7 @@ final class Effort {
     /** RE2/J's work is at most the text's length times the program's size. */
     private static final int MATCHING_PER_STEP = 100;
 
-    private final Map<String, Optional<Pattern>> compiled = new HashMap<>();
+    private final Map<String, Predicate<String>> compiled = new HashMap<>();
     private final long start = System.nanoTime();
     private final long maxSteps;
     private long steps;
@@ -33,16 +33,23 @@ final class Effort {
         }
     }
 
-    /** Whether the expression occurs in the text; empty when the expression cannot be run. */
-    Optional<Boolean> finds(String regex, String text) {
-        Optional<Pattern> pattern = compiled.computeIfAbsent(regex, this::compile);
-        step(1 + (long) text.length() * pattern.map(Pattern::programSize).orElse(0) / MATCHING_PER_STEP);
-        return pattern.map(found -> found.matcher(text).find());
+    /** Whether the expression occurs in the text. Throws {@link SchemaException.LimitExceeded} when that cannot be decided. */
+    boolean finds(String regex, String text) {
+        step(1);
+        return compiled.computeIfAbsent(regex, this::compile).test(text);
     }
 
-    private Optional<Pattern> compile(String regex) {
-        Optional<Pattern> pattern = Patterns.compile(regex);
-        step(regex.length() + 10L * pattern.map(Pattern::programSize).orElse(0));
-        return pattern;
+    private Predicate<String> compile(String regex) {
+        step(regex.length());
+        Pattern linear = Patterns.compile(regex).orElse(null);
+        if (linear == null) {
+            BacktrackingPattern backtracking = new BacktrackingPattern(regex);
+            return text -> backtracking.finds(text, this);
+        }
+        step(10L * linear.programSize());
+        return text -> {
+            step((long) text.length() * linear.programSize() / MATCHING_PER_STEP);
+            return linear.matcher(text).find();
+        };
     }
 }

@@ -7,12 +7,9 @@ import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Findings;
 import io.gokafka.schema.formats.common.Words;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,20 +50,6 @@ final class JsonComparison {
         return one.singles.containsKey(keyword) == other.singles.containsKey(keyword)
                 && accepts(first, Writes.of(second))
                 && accepts(second, Writes.of(first));
-    }
-
-    /** A schema, and all schemas that look at the same value through it. */
-    Set<Subschema> inPlaceClosure(Subschema schema) {
-        Set<Subschema> all = new HashSet<>();
-        Deque<Subschema> next = new ArrayDeque<>(List.of(schema));
-        while (!next.isEmpty()) {
-            findings.step(1);
-            Subschema one = next.removeFirst();
-            if (all.add(one)) {
-                next.addAll(one.inPlace());
-            }
-        }
-        return all;
     }
 
     /** Reports a keyword of the reader that the writer does not have in the same form. */

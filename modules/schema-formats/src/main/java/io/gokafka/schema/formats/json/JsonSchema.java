@@ -13,6 +13,7 @@ import io.gokafka.schema.formats.common.Findings;
 import io.gokafka.schema.formats.common.JsonReader;
 import io.gokafka.schema.formats.common.JsonWriter;
 import io.gokafka.schema.formats.common.Records;
+import io.gokafka.schema.formats.common.UnusableSchema;
 import io.gokafka.schema.formats.common.Words;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +67,7 @@ final class JsonSchema implements ParsedSchema {
     @Override
     public List<Incompatibility> compareWith(ParsedSchema earlier, Direction direction) {
         if (!(earlier instanceof JsonSchema other)) {
-            return List.of(Incompatibility.otherFormat(this, earlier));
+            return UnusableSchema.notComparable(this, earlier);
         }
         return Findings.of(
                 direction,

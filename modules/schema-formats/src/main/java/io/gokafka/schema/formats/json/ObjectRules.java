@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Findings;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the properties of objects. An object is <i>open</i> if it allows any further property, and <i>closed</i> if it allows none. A
@@ -29,7 +31,14 @@ final class ObjectRules {
     private final Subschema reader;
     private final Writes writes;
     private final FieldPath path;
-    private final Map<Subschema, Declared> declared = new HashMap<>();
+    private final Evaluation evaluation;
+
+    /** By the reader, and by each part of the writer. */
+    private final Map<Side, Declared> declared = new HashMap<>();
+
+    private @Nullable List<Declared> counterparts;
+
+    private record Side(Subschema object, boolean isReader) {}
 
     /** What a schema and the schemas that it combines declare. {@code unevaluatedProperties} applies to all other names. */
     private record Declared(Set<String> names, Set<String> patterns, boolean hasAdditional) {}
@@ -40,6 +49,7 @@ final class ObjectRules {
         this.reader = reader;
         this.writes = writes;
         this.path = path;
+        this.evaluation = new Evaluation(comparison, writes);
     }
 
     void check() {
@@ -47,10 +57,11 @@ final class ObjectRules {
         writes.parts().forEach(part -> writerNames.addAll(part.map(PROPERTIES).keySet()));
         writes.parts().stream()
                 .filter(part -> part.singles.containsKey(UNEVALUATED))
-                .forEach(part -> writerNames.addAll(new TreeSet<>(declared(part).names())));
+                .forEach(part ->
+                        writerNames.addAll(new TreeSet<>(declared(part, false).names())));
         findings.step(writerNames.size() / 8);
         Set<String> names = new LinkedHashSet<>(reader.map(PROPERTIES).keySet());
-        if (!reader.map(PATTERNS).isEmpty() || !rest(reader).acceptsAll()) {
+        if (!reader.map(PATTERNS).isEmpty() || !rest(reader, true).acceptsAll()) {
             names.addAll(writerNames);
         }
         names.forEach(name -> property(name, writerNames.contains(name)));
@@ -114,25 +125,18 @@ final class ObjectRules {
                 .toList());
     }
 
-    /**
-     * The schemas that an object's schema applies to one property.
-     *
-     * @param isReader a pattern that cannot be run is taken to restrict the reader, and not to restrict the writer
-     */
+    /** The schemas that an object's schema applies to one property. */
     private List<Subschema> schemasOf(Subschema object, String name, boolean isReader) {
         findings.step(1L + object.map(PATTERNS).size());
         List<Subschema> schemas = new ArrayList<>();
         Optional.ofNullable(object.map(PROPERTIES).get(name)).ifPresent(schemas::add);
-        boolean isCovered = !schemas.isEmpty();
-        for (Map.Entry<String, Subschema> pattern : object.map(PATTERNS).entrySet()) {
-            Optional<Boolean> matches = comparison.effort.finds(pattern.getKey(), name);
-            if (matches.orElse(isReader && !writerHasPattern(pattern.getKey()))) {
-                schemas.add(pattern.getValue());
+        object.map(PATTERNS).forEach((regex, schema) -> {
+            if (comparison.effort.finds(regex, name)) {
+                schemas.add(schema);
             }
-            isCovered |= matches.orElse(!isReader);
-        }
-        if (!isCovered && (object.singles.containsKey(ADDITIONAL) || !isEvaluated(object, name, isReader))) {
-            schemas.add(rest(object));
+        });
+        if (schemas.isEmpty() && !isEvaluated(object, name, isReader)) {
+            schemas.add(rest(object, isReader));
         }
         return schemas;
     }
@@ -141,40 +145,60 @@ final class ObjectRules {
         return writes.parts().stream().anyMatch(part -> part.map(PATTERNS).containsKey(regex));
     }
 
+    /** Where only a counterpart's branches evaluate a name, the reader evaluates the name too, or accepts the writer's rest. */
     private boolean isEvaluated(Subschema object, String name, boolean isReader) {
-        return object.singles.containsKey(UNEVALUATED)
-                && (declared(object).names().contains(name)
-                        || declared(object).patterns().stream()
-                                .anyMatch(regex ->
-                                        comparison.effort.finds(regex, name).orElse(!isReader)));
+        return endsWithUnevaluated(object)
+                && (evaluates(declared(object, isReader), name)
+                        || (isReader && counterparts().stream().anyMatch(written -> !evaluates(written, name))));
+    }
+
+    private static boolean endsWithUnevaluated(Subschema object) {
+        return object.singles.containsKey(UNEVALUATED) && !object.singles.containsKey(ADDITIONAL);
+    }
+
+    private boolean evaluates(Declared by, String name) {
+        return by.hasAdditional()
+                || by.names().contains(name)
+                || by.patterns().stream().anyMatch(regex -> comparison.effort.finds(regex, name));
+    }
+
+    /** What each of {@link Evaluation#counterparts} declares for all of its values. */
+    private List<Declared> counterparts() {
+        if (counterparts == null) {
+            counterparts = evaluation.counterparts(reader, UNEVALUATED).stream()
+                    .map(part -> declaredBy(part, Evaluation.unconditional(part)))
+                    .toList();
+        }
+        return counterparts;
     }
 
     /** The schema of the properties that an object's schema does not declare. */
-    private Subschema rest(Subschema object) {
+    private Subschema rest(Subschema object, boolean isReader) {
         return object.single(ADDITIONAL)
                 .or(() -> object.single(UNEVALUATED)
-                        .filter(schema -> !declared(object).hasAdditional()))
+                        .filter(_ -> !declared(object, isReader).hasAdditional()))
                 .orElse(Subschema.TRUE);
     }
 
-    private Declared declared(Subschema object) {
-        return declared.computeIfAbsent(object, schema -> {
-            Set<String> names = new HashSet<>();
-            Set<String> patterns = new HashSet<>();
-            boolean hasAdditional = false;
-            // A branch declares a name only for the values that fit the branch. A writer with the same keyword has that
-            // limit too.
-            boolean countsBranches = !writes.singles(UNEVALUATED).isEmpty();
-            for (Subschema one : countsBranches
-                    ? comparison.inPlaceClosure(schema)
-                    : Writes.of(schema).parts()) {
-                findings.step(one.map(PROPERTIES).size() + one.map(PATTERNS).size());
-                names.addAll(one.map(PROPERTIES).keySet());
-                patterns.addAll(one.map(PATTERNS).keySet());
-                hasAdditional |= one.singles.containsKey(ADDITIONAL);
-            }
-            return new Declared(names, patterns, hasAdditional);
-        });
+    private Declared declared(Subschema object, boolean isReader) {
+        return declared.computeIfAbsent(
+                new Side(object, isReader),
+                _ -> declaredBy(object, isReader ? evaluation.certain(object) : evaluation.possible(object)));
+    }
+
+    /** A subschema with its own {@code unevaluatedProperties} evaluates all names. */
+    private Declared declaredBy(Subschema owner, Collection<Subschema> subschemas) {
+        Set<String> names = new HashSet<>();
+        Set<String> patterns = new HashSet<>();
+        boolean hasAdditional = false;
+        for (Subschema one : subschemas) {
+            findings.step(one.map(PROPERTIES).size() + one.map(PATTERNS).size());
+            names.addAll(one.map(PROPERTIES).keySet());
+            patterns.addAll(one.map(PATTERNS).keySet());
+            hasAdditional |=
+                    one.singles.containsKey(ADDITIONAL) || (!one.equals(owner) && one.singles.containsKey(UNEVALUATED));
+        }
+        return new Declared(names, patterns, hasAdditional);
     }
 
     private void pattern(String regex, Subschema read) {
@@ -191,8 +215,8 @@ final class ObjectRules {
     }
 
     private void otherNames() {
-        Subschema read = rest(reader);
-        if (read.acceptsAll() || acceptsUndeclared(read, patternsBeforeRest(reader))) {
+        Subschema read = rest(reader, true);
+        if (read.acceptsAll() || acceptsUndeclared(read, patternsBeforeRest(reader, true)) || hasRestOfCounterpart()) {
             return;
         }
         String keyword = reader.singles.containsKey(ADDITIONAL) ? ADDITIONAL : UNEVALUATED;
@@ -204,17 +228,25 @@ final class ObjectRules {
                 "keep \"" + keyword + "\" and \"patternProperties\" as they were");
     }
 
-    private Set<String> patternsBeforeRest(Subschema object) {
-        boolean isOwn = object.singles.containsKey(ADDITIONAL) || !object.singles.containsKey(UNEVALUATED);
-        return isOwn ? object.map(PATTERNS).keySet() : declared(object).patterns();
+    private boolean hasRestOfCounterpart() {
+        return endsWithUnevaluated(reader)
+                && counterparts().stream()
+                        .anyMatch(written -> !written.hasAdditional()
+                                && declared(reader, true).patterns().containsAll(written.patterns()));
+    }
+
+    private Set<String> patternsBeforeRest(Subschema object, boolean isReader) {
+        return endsWithUnevaluated(object)
+                ? declared(object, isReader).patterns()
+                : object.map(PATTERNS).keySet();
     }
 
     /** Whether a schema accepts the values of all names that the writer does not list, except for the names of some patterns. */
     private boolean acceptsUndeclared(Subschema read, Set<String> exceptPatterns) {
         return comparison.accepts(read, Writes.of(Subschema.TRUE))
                 || writes.parts().stream()
-                        .anyMatch(part -> comparison.accepts(read, Writes.of(rest(part)))
-                                && patternsBeforeRest(part).stream()
+                        .anyMatch(part -> comparison.accepts(read, Writes.of(rest(part, false)))
+                                && patternsBeforeRest(part, false).stream()
                                         .filter(regex -> !exceptPatterns.contains(regex))
                                         .allMatch(regex -> comparison.accepts(
                                                 read,

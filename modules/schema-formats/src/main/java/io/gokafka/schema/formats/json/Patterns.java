@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The regular expressions of JSON Schema. RE2/J runs them in linear time. An expression that RE2/J cannot run, such as one with a
- * look-ahead, is valid in a schema, but is never run.
+ * look-ahead, is run by {@link BacktrackingPattern}.
  */
 final class Patterns {
     static final int MAX_LENGTH = 5_000;

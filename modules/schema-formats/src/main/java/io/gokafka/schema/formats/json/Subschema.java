@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +94,16 @@ final class Subschema {
         List<Subschema> all = new ArrayList<>(singles.values());
         lists.values().forEach(all::addAll);
         maps.values().forEach(map -> all.addAll(map.values()));
+        return all;
+    }
+
+    /** The children by their keyword, and by their index or name within the keyword. */
+    Map<List<String>, Subschema> childrenByPlace() {
+        Map<List<String>, Subschema> all = new HashMap<>();
+        singles.forEach((keyword, child) -> all.put(List.of(keyword), child));
+        lists.forEach((keyword, children) -> IntStream.range(0, children.size())
+                .forEach(i -> all.put(List.of(keyword, Integer.toString(i)), children.get(i))));
+        maps.forEach((keyword, children) -> children.forEach((name, child) -> all.put(List.of(keyword, name), child)));
         return all;
     }
 }

@@ -44,8 +44,7 @@ final class Validator {
             .preloadSchema(false)
             .failFast(true)
             .locale(Locale.ENGLISH)
-            .regularExpressionFactory(
-                    regex -> text -> EFFORT.get().finds(regex, text).orElse(true))
+            .regularExpressionFactory(regex -> text -> EFFORT.get().finds(regex, text))
             .build();
 
     private final List<Subschema> subschemas = new ArrayList<>();

@@ -4,21 +4,59 @@ import com.google.protobuf.DescriptorProtos.Edition;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
+import io.gokafka.api.schema.SchemaException;
 import io.gokafka.schema.formats.common.Words;
+import java.util.Set;
 
 /** Parses the text of a {@code .proto} file: proto2, proto3, or the edition 2023. */
 final class FileParser {
+    private static final Set<String> FIRST_WORDS =
+            Set.of("syntax", "edition", "package", "import", "option", "message", "enum");
+
     private final Tokens tokens;
     private final OptionParser options;
+    private final MessageOrder order;
     private final FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder();
 
     private FileParser(String text) {
         this.tokens = new Tokens(text);
         this.options = new OptionParser(tokens);
+        this.order = new MessageOrder(tokens);
     }
 
     static ParsedFile parse(String text) {
         return new FileParser(text).file();
+    }
+
+    /** The text as {@link Spelling} changes it. */
+    static String respelled(String text) {
+        FileParser parser = new FileParser(text);
+        var _ = parser.file();
+        return parser.tokens.spelling.applyTo(text);
+    }
+
+    /** The text as {@link MessageOrder} changes it. */
+    static String declaredFirst(String text) {
+        FileParser parser = new FileParser(text);
+        var _ = parser.file();
+        return parser.order.declaredFirst(text);
+    }
+
+    /** Whether a text begins as a {@code .proto} file does, and closes its braces. */
+    static boolean isWellFormed(String text) {
+        try {
+            Tokens tokens = new Tokens(text);
+            if (!FIRST_WORDS.contains(tokens.peek().text())) {
+                return false;
+            }
+            int depth = 0;
+            for (; !tokens.atEnd() && depth >= 0; tokens.next()) {
+                depth += tokens.at("{") ? 1 : tokens.at("}") ? -1 : 0;
+            }
+            return depth == 0;
+        } catch (SchemaException.InvalidSchema _) {
+            return false;
+        }
     }
 
     private ParsedFile file() {
@@ -26,11 +64,12 @@ final class FileParser {
             throw tokens.unexpected("a schema");
         }
         syntax();
-        TypeParser types = new TypeParser(tokens, Syntax.of(file.getSyntax()));
+        TypeParser types = new TypeParser(tokens, Syntax.of(file.getSyntax()), order);
+        MessageOrder.Scope statements = order.scope(file::getMessageTypeCount);
         while (!tokens.atEnd()) {
-            statement(types);
+            statements.read(() -> statement(types));
         }
-        return new ParsedFile(file.build(), tokens.places());
+        return new ParsedFile(file.build(), tokens.places(), order.isDeclared());
     }
 
     private void syntax() {
@@ -59,7 +98,7 @@ final class FileParser {
         } else if (tokens.accept("import")) {
             importFile();
         } else if (tokens.accept("option")) {
-            file.getOptionsBuilder().addUninterpretedOption(options.statement());
+            file.getOptionsBuilder().addAllUninterpretedOption(options.statement());
         } else if (tokens.accept("message")) {
             file.addMessageType(types.message(scope));
         } else if (tokens.accept("enum")) {
@@ -100,7 +139,7 @@ final class FileParser {
         ServiceDescriptorProto.Builder service = file.addServiceBuilder().setName(tokens.definition(scope));
         tokens.block(() -> {
             if (tokens.accept("option")) {
-                service.getOptionsBuilder().addUninterpretedOption(options.statement());
+                service.getOptionsBuilder().addAllUninterpretedOption(options.statement());
             } else {
                 tokens.expect("rpc");
                 service.addMethod(method(Tokens.join(scope, service.getName())));
@@ -127,7 +166,7 @@ final class FileParser {
         if (!tokens.accept(";")) {
             tokens.block(() -> {
                 tokens.expect("option");
-                method.getOptionsBuilder().addUninterpretedOption(options.statement());
+                method.getOptionsBuilder().addAllUninterpretedOption(options.statement());
             });
         }
         return method.build();

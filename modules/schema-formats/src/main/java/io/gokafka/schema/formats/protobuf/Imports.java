@@ -3,6 +3,7 @@ package io.gokafka.schema.formats.protobuf;
 import com.google.protobuf.AnyProto;
 import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DurationProto;
 import com.google.protobuf.EmptyProto;
@@ -75,11 +76,25 @@ final class Imports {
             message Decimal { bytes value = 1; uint32 precision = 2; int32 scale = 3; }
             """;
 
+    private static final String VARIANT = """
+            syntax = "proto3";
+            package confluent.type;
+            message Variant { bytes metadata = 1; bytes value = 2; }
+            """;
+
+    /** Serializers send no reference for a file in these folders. */
+    private static final List<String> SKIPPED_FOLDERS = List.of("confluent/", "google/protobuf/", "google/type/");
+
     /** Clients differ in the folder of decimal.proto. */
     private static final Map<String, String> CONFLUENT = Map.of(
-            "confluent/meta.proto", META,
-            "confluent/type/decimal.proto", DECIMAL,
-            "confluent/types/decimal.proto", DECIMAL);
+            "confluent/meta.proto",
+            META,
+            "confluent/type/variant.proto",
+            VARIANT,
+            "confluent/type/decimal.proto",
+            DECIMAL,
+            "confluent/types/decimal.proto",
+            DECIMAL);
 
     private final Map<String, FileDescriptor> referenced = new HashMap<>();
 
@@ -87,8 +102,10 @@ final class Imports {
     void add(ReferencedSchema reference) {
         // Options and the JSON mapping work only with the library's own copies of the well-known files.
         if (!WELL_KNOWN.containsKey(reference.name())) {
-            String text = ProtobufSchema.textOf(reference.text(), reference.name(), this);
-            referenced.put(reference.name(), Linker.link(FileParser.parse(text), reference.name(), this));
+            String text = ProtobufSchema.textOf(reference.text(), reference.name(), this, Strictness.REGISTERED);
+            referenced.put(
+                    reference.name(),
+                    Linker.link(FileParser.parse(text), reference.name(), this, Strictness.REGISTERED));
         }
     }
 
@@ -96,6 +113,15 @@ final class Imports {
         return Optional.ofNullable(referenced.get(name))
                 .or(() -> Optional.ofNullable(WELL_KNOWN.get(name)))
                 .or(() -> Optional.ofNullable(Others.FILES.get(name)));
+    }
+
+    /** An empty file in the place of an import that is missing. The importing file can use the import's options, but not its types. */
+    static Optional<FileDescriptor> standIn(String name, Strictness strictness) {
+        if (strictness == Strictness.NEW && SKIPPED_FOLDERS.stream().noneMatch(name::startsWith)) {
+            return Optional.empty();
+        }
+        ParsedFile empty = ParsedFile.of(FileDescriptorProto.getDefaultInstance());
+        return Optional.of(Linker.link(empty, name, new Imports(), strictness));
     }
 
     /** A file, and all that it imports directly or indirectly. */
@@ -134,7 +160,8 @@ final class Imports {
     private static final class Others {
         static final Map<String, FileDescriptor> FILES = byName(Stream.concat(
                 CONFLUENT.entrySet().stream()
-                        .map(file -> Linker.link(FileParser.parse(file.getValue()), file.getKey(), new Imports())),
+                        .map(file -> Linker.link(
+                                FileParser.parse(file.getValue()), file.getKey(), new Imports(), Strictness.NEW)),
                 Stream.of(
                         CalendarPeriodProto.getDescriptor(),
                         ColorProto.getDescriptor(),

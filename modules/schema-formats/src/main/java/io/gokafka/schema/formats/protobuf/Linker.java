@@ -32,37 +32,40 @@ final class Linker {
 
     private final ParsedFile parsed;
     private final Options options;
+    private final Strictness strictness;
 
-    private Linker(ParsedFile parsed, FileDescriptor resolved) {
+    private Linker(ParsedFile parsed, FileDescriptor resolved, Strictness strictness) {
         this.parsed = parsed;
+        this.strictness = strictness;
         this.options = new Options(resolved);
     }
 
-    static FileDescriptor link(ParsedFile parsed, String name, Imports imports) {
-        FileDescriptor[] dependencies = dependencies(parsed, imports);
+    static FileDescriptor link(ParsedFile parsed, String name, Imports imports, Strictness strictness) {
+        FileDescriptor[] dependencies = dependencies(parsed, imports, strictness);
         FileDescriptorProto.Builder proto =
                 parsed.proto().toBuilder().setName(name).clearSourceCodeInfo();
         try {
             FileDescriptor resolved = FileDescriptor.buildFrom(proto.build(), dependencies);
-            new Linker(parsed, resolved).file(proto, resolved);
+            new Linker(parsed, resolved, strictness).file(proto, resolved);
             FileDescriptor file = FileDescriptor.buildFrom(proto.build(), dependencies);
-            new ProtoChecks(parsed).check(file);
+            new ProtoChecks(parsed, strictness).check(file);
             return file;
         } catch (DescriptorValidationException e) {
             throw parsed.invalid(e.getProblemSymbolName(), Words.reason(e));
         }
     }
 
-    private static FileDescriptor[] dependencies(ParsedFile parsed, Imports imports) {
+    private static FileDescriptor[] dependencies(ParsedFile parsed, Imports imports, Strictness strictness) {
         Map<String, FileDescriptor> found = new LinkedHashMap<>();
         for (String path : parsed.proto().getDependencyList()) {
             String key = ParsedFile.importKey(path);
             FileDescriptor file = imports.find(path)
+                    .or(() -> Imports.standIn(path, strictness))
                     .orElseThrow(() -> parsed.invalid(
                             key,
                             "the import \"" + Words.clip(path) + "\" is not among the references: register that"
                                     + " file, and add a reference with this name"));
-            if (found.put(path, file) != null) {
+            if (found.put(path, file) != null && strictness == Strictness.NEW) {
                 throw parsed.invalid(key, "\"" + Words.clip(path) + "\" is imported twice");
             }
         }
@@ -145,7 +148,7 @@ final class Linker {
 
     private void interpret(Message.Builder builder, String definition) {
         try {
-            options.interpret(builder, definition);
+            options.interpret(builder, definition, strictness);
         } catch (TextFormat.ParseException e) {
             throw parsed.invalid(
                     definition,

@@ -10,6 +10,9 @@ import io.gokafka.schema.formats.common.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +33,15 @@ final class Messages {
 
     static boolean isMapEntry(Descriptor type) {
         return type.toProto().getOptions().getMapEntry();
+    }
+
+    /** The declared entries of maps that come before another message. Each client counts such an entry, so a text must keep it. */
+    static Set<Descriptor> countedEntries(FileDescriptor file, Predicate<Descriptor> isDeclared) {
+        return flatten(file.getMessageTypes())
+                .flatMap(type -> type.getNestedTypes().reversed().stream()
+                        .dropWhile(nested -> isMapEntry(nested) || !isDeclared.test(nested)))
+                .filter(nested -> isMapEntry(nested) && isDeclared.test(nested))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** The name without the file's package. */

@@ -2,6 +2,7 @@ package io.gokafka.schema.formats.protobuf;
 
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -10,6 +11,8 @@ final class OptionParser {
     private static final int MAX_DEPTH = 32;
     private static final Pattern SCALAR = Pattern.compile("[-\\w.].*");
 
+    private static final Pattern NAMES = Pattern.compile("[A-Za-z_.][\\w.]*");
+
     private final Tokens tokens;
 
     OptionParser(Tokens tokens) {
@@ -17,8 +20,8 @@ final class OptionParser {
     }
 
     /** What follows the keyword {@code option}. */
-    UninterpretedOption statement() {
-        UninterpretedOption option = option();
+    List<UninterpretedOption> statement() {
+        List<UninterpretedOption> option = option();
         tokens.expect(";");
         return option;
     }
@@ -28,57 +31,95 @@ final class OptionParser {
         List<UninterpretedOption> options = new ArrayList<>();
         if (tokens.accept("[")) {
             do {
-                options.add(option());
+                options.addAll(option());
             } while (tokens.accept(","));
             tokens.expect("]");
         }
         return options;
     }
 
-    private UninterpretedOption option() {
+    /** A list of values gives one option for each value. protoc knows no such list, but Confluent's clients send one. */
+    private List<UninterpretedOption> option() {
         UninterpretedOption.Builder option = UninterpretedOption.newBuilder();
         do {
             if (option.getNameCount() > MAX_DEPTH) {
                 throw tokens.unexpected("'='");
             }
             namePart(option);
-        } while (tokens.accept(".") || tokens.peek().text().startsWith(".") || tokens.at("("));
+        } while (!tokens.at("="));
         tokens.expect("=");
+        if (!tokens.accept("[")) {
+            return List.of(withValue(option));
+        }
+        List<UninterpretedOption> all = new ArrayList<>();
+        while (!tokens.accept("]")) {
+            all.add(withValue(option.clone()));
+            if (!tokens.at("]")) {
+                tokens.expect(",");
+            }
+        }
+        return all;
+    }
+
+    private UninterpretedOption withValue(UninterpretedOption.Builder option) {
         if (tokens.atString()) {
             option.setStringValue(tokens.string());
         } else if (tokens.at("{")) {
             option.setAggregateValue(aggregate());
         } else {
-            tokens.accept("+");
+            if (tokens.at("+")) {
+                tokens.spelling.replace(tokens.next(), "");
+            }
             if (!SCALAR.matcher(tokens.peek().text()).matches()) {
                 throw tokens.unexpected("the option's value");
             }
             // A number stays text, as its type is not known yet.
-            option.setIdentifierValue(tokens.next().text());
+            option.setIdentifierValue(scalar());
         }
         return option.build();
     }
 
+    /** Wire ends a number at a plus sign. */
+    private String scalar() {
+        Tokens.Token token = tokens.next();
+        tokens.spelling.replace(token, token.text().replace("+", ""));
+        return token.text();
+    }
+
+    /** Reads the names up to the next space or parenthesis, and an extension's name if one follows. */
     private void namePart(UninterpretedOption.Builder option) {
-        if (tokens.accept("(")) {
-            option.addNameBuilder().setNamePart(tokens.dottedName()).setIsExtension(true);
-            tokens.expect(")");
-            return;
-        }
-        // In "features.(pb.java)", the dot belongs to the first token.
-        String names = tokens.peek().text().endsWith(".") ? tokens.next().text() : tokens.dottedName();
-        for (String name : names.split("\\.")) {
-            if (!name.isEmpty()) {
-                option.addNameBuilder().setNamePart(name).setIsExtension(false);
+        boolean followsDot = option.getNameCount() == 0;
+        while (!tokens.at("(")) {
+            Tokens.Token names = tokens.peek();
+            if (!NAMES.matcher(names.text()).matches()
+                    || !(followsDot || names.text().startsWith("."))) {
+                throw tokens.unexpected(followsDot ? "a name" : "'='");
+            }
+            tokens.next();
+            Arrays.stream(names.text().split("\\."))
+                    .filter(name -> !name.isEmpty())
+                    .forEach(name -> option.addNameBuilder().setNamePart(name).setIsExtension(false));
+            followsDot = names.text().endsWith(".");
+            if (!followsDot || option.getNameCount() > MAX_DEPTH) {
+                return;
+            }
+            if (!names.text().equals(".")) {
+                tokens.spelling.insert(names.end() - 1, " "); // Wire would take the last dot for a part of the name
             }
         }
+        if (!followsDot) {
+            tokens.spelling.insert(tokens.peek().start(), " .");
+        }
+        tokens.expect("(");
+        option.addNameBuilder().setNamePart(tokens.dottedName()).setIsExtension(true);
+        tokens.expect(")");
     }
 
     /** A message in Protobuf's text format, without its outer braces and without comments. */
     private String aggregate() {
         List<String> parts = new ArrayList<>();
         tokens.expect("{");
-        for (int depth = 1; ; parts.add(tokens.next().text())) {
+        for (int depth = 1; ; parts.add(partOfAggregate(parts))) {
             depth += tokens.at("{") || tokens.at("<") ? 1 : tokens.at("}") || tokens.at(">") ? -1 : 0;
             if (depth == 0) {
                 tokens.expect("}");
@@ -88,5 +129,27 @@ final class OptionParser {
                 throw tokens.unexpected("'}'");
             }
         }
+    }
+
+    /** Wire knows no angle brackets, no list without a colon, and no space behind a sign. */
+    private String partOfAggregate(List<String> before) {
+        if (tokens.atString()) {
+            return tokens.next().text();
+        }
+        Tokens.Token token = tokens.peek();
+        String text = scalar();
+        switch (text) {
+            case "<" -> tokens.spelling.replace(token, "{");
+            case ">" -> tokens.spelling.replace(token, "}");
+            case "-" -> tokens.spelling.replace(token.end(), tokens.peek().start(), "");
+            case "[" -> {
+                boolean isList = tokens.at("{") || tokens.at("<") || tokens.at("]");
+                if (isList && !before.isEmpty() && !before.getLast().equals(":")) {
+                    tokens.spelling.insert(token.start(), ": ");
+                }
+            }
+            default -> {}
+        }
+        return text;
     }
 }

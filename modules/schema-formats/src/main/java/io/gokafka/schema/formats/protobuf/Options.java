@@ -17,15 +17,17 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Gives the options of one file their meaning, and prints them. A custom option that no import defines stays uninterpreted: Confluent's
- * registry accepts such an option, so schemas in use have them.
+ * Gives the options of one file their meaning, and prints them. A custom option stays uninterpreted if no import defines it, or if its
+ * value does not fit: Confluent's registry accepts such an option, so schemas in use have them.
  */
 final class Options {
     private static final String UNINTERPRETED = "uninterpreted_option";
     private static final int MAX_OPTIONS = 1_000;
+    private static final Pattern TYPE_URL = Pattern.compile("\\[ [\\w.]++ / [\\w.]++ ] (?:: )?[{<]");
 
     private final ExtensionRegistry extensions = ExtensionRegistry.newInstance();
 
@@ -39,9 +41,6 @@ final class Options {
     }
 
     private void register(FieldDescriptor extension) {
-        if (!extension.getContainingType().getFile().equals(DescriptorProtos.getDescriptor())) {
-            return;
-        }
         if (extension.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             extensions.add(extension, DynamicMessage.getDefaultInstance(extension.getMessageType()));
         } else {
@@ -53,9 +52,9 @@ final class Options {
      * Replaces the uninterpreted options of one definition by their values.
      *
      * @param scope the definition's full name
-     * @throws TextFormat.ParseException when a standard option is unknown, or a value has the wrong type
+     * @throws TextFormat.ParseException when a standard option is unknown, or has a value of the wrong type
      */
-    void interpret(Message.Builder options, String scope) throws TextFormat.ParseException {
+    void interpret(Message.Builder options, String scope, Strictness strictness) throws TextFormat.ParseException {
         FieldDescriptor list = options.getDescriptorForType().findFieldByName(UNINTERPRETED);
         List<?> written = List.copyOf((List<?>) options.getField(list));
         if (written.size() > MAX_OPTIONS) {
@@ -65,9 +64,33 @@ final class Options {
         StringBuilder text = new StringBuilder();
         for (Object item : written) {
             UninterpretedOption option = (UninterpretedOption) item;
-            textFormat(option, scope).ifPresentOrElse(text::append, () -> options.addRepeatedField(list, option));
+            if (strictness == Strictness.NEW
+                    && TYPE_URL.matcher(option.getAggregateValue()).find()) {
+                throw new TextFormat.ParseException(
+                        "Confluent's Java client cannot parse a type URL in brackets: write the fields type_url and value");
+            }
+            textFormat(option, scope)
+                    .filter(one -> mustFit(option, strictness) || fits(one, options))
+                    .ifPresentOrElse(text::append, () -> options.addRepeatedField(list, option));
         }
         TextFormat.merge(text, extensions, options);
+    }
+
+    /** Protobuf has dropped an option that the descriptors of older clients still have. */
+    private static boolean mustFit(UninterpretedOption option, Strictness strictness) {
+        return strictness == Strictness.NEW
+                && option.getNameList().stream().noneMatch(UninterpretedOption.NamePart::getIsExtension)
+                && !name(option).equals("php_generic_services");
+    }
+
+    private boolean fits(String option, Message.Builder options) {
+        try {
+            TextFormat.merge(
+                    option, extensions, options.getDefaultInstanceForType().newBuilderForType());
+            return true;
+        } catch (TextFormat.ParseException _) {
+            return false;
+        }
     }
 
     /** Turns {@code (a).b = 1} into <code>[pkg.a] { b: 1 }</code>. Empty when an extension is unknown. */
@@ -91,7 +114,10 @@ final class Options {
         String scope = isAbsolute ? "" : innermost;
         while (true) {
             String full = Tokens.join(scope, name.substring(isAbsolute ? 1 : 0));
-            if (extensions.findImmutableExtensionByName(full) != null) {
+            ExtensionRegistry.ExtensionInfo found = extensions.findImmutableExtensionByName(full);
+            // A name such as (rules).(sku) stays as it is written, because stored identities have that spelling.
+            if (found != null
+                    && found.descriptor.getContainingType().getFile().equals(DescriptorProtos.getDescriptor())) {
                 return Optional.of(full);
             }
             if (scope.isEmpty()) {

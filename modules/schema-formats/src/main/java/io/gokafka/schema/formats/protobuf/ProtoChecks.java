@@ -28,8 +28,10 @@ final class ProtoChecks {
             FieldDescriptor.JavaType.STRING);
 
     private final ParsedFile parsed;
+    private final Strictness strictness;
 
-    ProtoChecks(ParsedFile parsed) {
+    ProtoChecks(ParsedFile parsed, Strictness strictness) {
+        this.strictness = strictness;
         this.parsed = parsed;
     }
 
@@ -43,23 +45,21 @@ final class ProtoChecks {
         DescriptorProto proto = message.toProto();
         checkRanges(message, proto.getReservedRangeCount());
         Set<String> reservedNames = new HashSet<>(proto.getReservedNameList());
-        Set<String> jsonNames = new HashSet<>();
-        boolean isProto2 = Syntax.of(message.getFile()) == Syntax.PROTO2;
+
         for (FieldDescriptor field : message.getFields()) {
             field(field);
             refuseIf(message.isReservedNumber(field.getNumber()), field, "the field's number is reserved");
             refuseIf(reservedNames.contains(field.getName()), field, "the field's name is reserved");
-            refuseIf(
-                    !jsonNames.add(field.getJsonName()) && !isProto2, field, "another field has the same name in JSON");
         }
         if (Messages.isMapEntry(message)) {
             FieldDescriptor key = message.findFieldByName("key");
             FieldDescriptor value = message.findFieldByName("value");
-            refuseIf(
+            refuseAlways(
                     message.getFields().size() != 2 || !isSingle(key, 1) || !isSingle(value, 2),
                     message,
                     "the entry of a map has the fields key = 1 and value = 2");
-            refuseIf(!MAP_KEYS.contains(key.getJavaType()), key, "the key of a map is an integer, a bool or a string");
+            refuseAlways(
+                    !MAP_KEYS.contains(key.getJavaType()), key, "the key of a map is an integer, a bool or a string");
         }
         message.getExtensions().forEach(this::field);
         message.getEnumTypes().forEach(this::enumeration);
@@ -80,7 +80,7 @@ final class ProtoChecks {
                 "a field of proto3 has no default");
         if (field.toProto().getType() == FieldDescriptorProto.Type.TYPE_GROUP) {
             Descriptor group = field.getMessageType();
-            refuseIf(
+            refuseAlways(
                     !group.getFile().equals(field.getFile())
                             || !group.getFullName().equalsIgnoreCase(field.getFullName())
                             || !group.getName().toLowerCase(Locale.ROOT).equals(field.getName()),
@@ -108,10 +108,14 @@ final class ProtoChecks {
 
     /** The library searches all ranges for each field. */
     private void checkRanges(GenericDescriptor type, int count) {
-        refuseIf(count > MAX_RANGES, type, "at most " + MAX_RANGES + " ranges can be reserved");
+        refuseAlways(count > MAX_RANGES, type, "at most " + MAX_RANGES + " ranges can be reserved");
     }
 
     private void refuseIf(boolean isWrong, GenericDescriptor definition, String problem) {
+        refuseAlways(isWrong && strictness == Strictness.NEW, definition, problem);
+    }
+
+    private void refuseAlways(boolean isWrong, GenericDescriptor definition, String problem) {
         if (isWrong) {
             throw parsed.invalid(definition.getFullName(), Words.clip(definition.getFullName()) + ": " + problem);
         }

@@ -36,9 +36,14 @@ final class ProtoPrinter {
     private final Syntax syntax;
     private final boolean sorts;
     private final boolean keepsPositions;
+
+    /** The entries of maps that are printed as messages. */
+    private final Set<Descriptor> spelledOut;
+
     private int indent;
 
-    private ProtoPrinter(FileDescriptor file, boolean sorts, boolean keepsPositions) {
+    private ProtoPrinter(FileDescriptor file, boolean sorts, boolean keepsPositions, Set<Descriptor> spelledOut) {
+        this.spelledOut = spelledOut;
         this.options = new Options(file);
         this.syntax = Syntax.of(file);
         this.sorts = sorts;
@@ -49,16 +54,17 @@ final class ProtoPrinter {
      * The text of a file.
      *
      * @param sorts whether imports, fields, enums, their values and reservations are sorted
+     * @param spelledOut the result of {@link Messages#countedEntries}
      */
-    static String print(FileDescriptor file, boolean sorts) {
-        ProtoPrinter printer = new ProtoPrinter(file, sorts, true);
+    static String print(FileDescriptor file, boolean sorts, Set<Descriptor> spelledOut) {
+        ProtoPrinter printer = new ProtoPrinter(file, sorts, true, spelledOut);
         printer.file(file);
         return printer.text.toString();
     }
 
-    /** A sorted text with the nested messages behind all fields. The messages may get other positions, so the text is only for comparing. */
+    /** A sorted text with the nested messages behind all fields. The messages may get other positions, as no entry of a map is spelled out. */
     static String printUnordered(FileDescriptor file) {
-        ProtoPrinter printer = new ProtoPrinter(file, true, false);
+        ProtoPrinter printer = new ProtoPrinter(file, true, false, Set.of());
         printer.file(file);
         return printer.text.toString();
     }
@@ -142,7 +148,10 @@ final class ProtoPrinter {
         if (isGroup(field)) {
             body(label(field) + "group " + field.getMessageType().getName() + rest, field.getMessageType());
         } else {
-            line((isMap(field) ? "" : label(field)) + typeName(field) + " " + field.getName() + rest + ";");
+            String type = isMap(field) && !printsMap(field)
+                    ? "." + field.getMessageType().getFullName()
+                    : typeName(field);
+            line((printsMap(field) ? "" : label(field)) + type + " " + field.getName() + rest + ";");
         }
     }
 
@@ -177,6 +186,10 @@ final class ProtoPrinter {
         return field.isMapField()
                 && field.getContainingType().equals(field.getMessageType().getContainingType())
                 && field.getMessageType().getName().equals(TypeParser.entryName(field.getName()));
+    }
+
+    private boolean printsMap(FieldDescriptor field) {
+        return isMap(field) && !spelledOut.contains(field.getMessageType());
     }
 
     private static boolean isGroup(FieldDescriptor field) {
@@ -300,7 +313,7 @@ final class ProtoPrinter {
         Nested(List<Descriptor> types, List<FieldDescriptor> fields) {
             unprinted = new ArrayDeque<>(types);
             definedByFields = fields.stream()
-                    .filter(field -> isMap(field) || isGroup(field))
+                    .filter(field -> printsMap(field) || isGroup(field))
                     .map(FieldDescriptor::getMessageType)
                     .collect(Collectors.toSet());
             if (!keepsPositions) {
@@ -309,7 +322,7 @@ final class ProtoPrinter {
         }
 
         void printBefore(FieldDescriptor field) {
-            if (keepsPositions && (isMap(field) || isGroup(field))) {
+            if (keepsPositions && (printsMap(field) || isGroup(field))) {
                 printRest();
                 unprinted.pollFirst();
             }

@@ -2,9 +2,12 @@ package io.gokafka.schema.formats.protobuf;
 
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.ReferencedSchema;
+import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.schema.formats.common.Parsing;
+import io.gokafka.schema.formats.common.UnusableSchema;
+import io.gokafka.schema.formats.common.Words;
 import java.util.List;
 
 /** The schema type {@code PROTOBUF}. A schema is the text of a {@code .proto} file, or its {@code FileDescriptorProto} in Base64. */
@@ -20,6 +23,29 @@ public final class ProtobufFormat implements SchemaFormat {
     @Override
     public ParsedSchema parse(String text, List<ReferencedSchema> references) {
         SchemaLimits.checkSize(text, references);
-        return Parsing.guarded(() -> ProtobufSchema.parse(text, references));
+        return Parsing.guarded(() -> ProtobufSchema.parse(text, references, Strictness.NEW));
+    }
+
+    @Override
+    public ParsedSchema parseRegistered(String text, List<ReferencedSchema> references) {
+        SchemaLimits.checkSize(text, references);
+        try {
+            return Parsing.guarded(() -> ProtobufSchema.parse(text, references, Strictness.REGISTERED));
+        } catch (SchemaException.InvalidSchema e) {
+            if (!FileParser.isWellFormed(text)) {
+                throw e;
+            }
+            return new UnusableSchema(PROTOBUF, text, Words.reason(e));
+        }
+    }
+
+    @Override
+    public String portableText(String text) {
+        try {
+            String respelled = FileParser.respelled(text);
+            return respelled.length() <= SchemaLimits.MAX_TEXT_LENGTH ? respelled : text;
+        } catch (SchemaException _) {
+            return text;
+        }
     }
 }

@@ -18,10 +18,12 @@ import io.gokafka.schema.formats.common.Findings;
 import io.gokafka.schema.formats.common.JsonReader;
 import io.gokafka.schema.formats.common.Parsing;
 import io.gokafka.schema.formats.common.Records;
+import io.gokafka.schema.formats.common.UnusableSchema;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** A parsed Protobuf schema. The identity is that of the printed descriptor, so the text and the serialized form have the same one. */
 final class ProtobufSchema implements ParsedSchema {
@@ -35,31 +37,51 @@ final class ProtobufSchema implements ParsedSchema {
     /** The types that an {@code Any} may hold. */
     private final JsonFormat.TypeRegistry types;
 
-    private ProtobufSchema(FileDescriptor file, String text, Imports imports) {
-        this.file = file;
-        this.text = text;
-        this.imports = imports;
-        this.types = Imports.typesFor(file);
+    /** See {@link Messages#countedEntries}. */
+    private final Set<Descriptor> countedEntries;
+
+    private final Origin origin;
+
+    /** Where the text comes from. */
+    private enum Origin {
+        TEXT,
+        /** The client counts the messages of the descriptor that it has sent. */
+        DESCRIPTOR,
+        /** A text whose messages were moved. */
+        MOVED
     }
 
-    static ProtobufSchema parse(String source, List<ReferencedSchema> references) {
+    private ProtobufSchema(String text, Imports imports, Origin origin, Strictness strictness) {
+        ParsedFile parsed = FileParser.parse(text);
+        this.file = Linker.link(parsed, FILE_NAME, imports, strictness);
+        this.text = text;
+        this.imports = imports;
+        this.origin = origin;
+        this.types = Imports.typesFor(file);
+        this.countedEntries = Messages.countedEntries(file, parsed.isDeclared());
+    }
+
+    static ProtobufSchema parse(String source, List<ReferencedSchema> references, Strictness strictness) {
         Imports imports = new Imports();
         for (ReferencedSchema reference : references) {
             Parsing.inReference(reference.name(), () -> imports.add(reference));
         }
-        String text = textOf(source, FILE_NAME, imports);
+        String text = textOf(source, FILE_NAME, imports, strictness);
         SchemaLimits.checkSize(text, references);
-        return fromText(text, imports);
+        return new ProtobufSchema(text, imports, text.equals(source) ? Origin.TEXT : Origin.DESCRIPTOR, strictness);
     }
 
-    private static ProtobufSchema fromText(String text, Imports imports) {
-        return new ProtobufSchema(Linker.link(FileParser.parse(text), FILE_NAME, imports), text, imports);
+    /** The same definitions in another text. */
+    private ProtobufSchema withText(String other, Origin otherOrigin) {
+        SchemaLimits.checkSize(other, List.of());
+        return Parsing.guarded(() -> new ProtobufSchema(other, imports, otherOrigin, Strictness.REGISTERED));
     }
 
     /** A text stays as it is, with its comments. A serialized descriptor is printed. */
-    static String textOf(String source, String fileName, Imports imports) {
+    static String textOf(String source, String fileName, Imports imports, Strictness strictness) {
         return descriptor(source)
-                .map(proto -> ProtoPrinter.print(Linker.link(ParsedFile.of(proto), fileName, imports), false))
+                .map(proto -> Linker.link(ParsedFile.of(proto), fileName, imports, strictness))
+                .map(file -> ProtoPrinter.print(file, false, Messages.countedEntries(file, _ -> true)))
                 .orElse(source);
     }
 
@@ -86,12 +108,32 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public String displayText() {
-        return text.strip().contains("\n") ? text : ProtoPrinter.print(file, false);
+        return text.strip().contains("\n") ? text : ProtoPrinter.print(file, false, countedEntries);
     }
 
     @Override
     public String identity() {
-        return Digest.of(ProtoPrinter.print(file, false));
+        return Digest.of(ProtoPrinter.print(file, false, countedEntries));
+    }
+
+    /** A registry may hold such a text with the identity that protoc's count gives it, so the stored identity does not find the text. */
+    @Override
+    public Optional<String> resolvedIdentity() {
+        return origin == Origin.MOVED || !countedEntries.isEmpty() ? Optional.of(identity()) : Optional.empty();
+    }
+
+    @Override
+    public ProtobufSchema asDeclared() {
+        String moved = origin == Origin.TEXT ? FileParser.declaredFirst(text) : text;
+        return moved.equals(text) ? this : withText(moved, Origin.MOVED);
+    }
+
+    @Override
+    public ParsedSchema normalizedByClient() {
+        ProtobufSchema uncounted = origin == Origin.DESCRIPTOR || countedEntries.isEmpty()
+                ? this
+                : withText(ProtoPrinter.printUnordered(file), Origin.TEXT);
+        return uncounted.asDeclared().normalized();
     }
 
     @Override
@@ -101,9 +143,7 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public ParsedSchema normalized() {
-        String sorted = ProtoPrinter.print(file, true);
-        SchemaLimits.checkSize(sorted, List.of());
-        return Parsing.guarded(() -> fromText(sorted, imports));
+        return withText(ProtoPrinter.print(file, true, countedEntries), origin);
     }
 
     @Override
@@ -114,7 +154,7 @@ final class ProtobufSchema implements ParsedSchema {
     @Override
     public List<Incompatibility> compareWith(ParsedSchema earlier, Direction direction) {
         if (!(earlier instanceof ProtobufSchema other)) {
-            return List.of(Incompatibility.otherFormat(this, earlier));
+            return UnusableSchema.notComparable(this, earlier);
         }
         return Findings.of(
                 direction,

@@ -15,7 +15,15 @@ final class Tokens {
     private static final Pattern TOKEN =
             Pattern.compile("-?\\.?\\d[\\w.]*+(?:(?<=[eE])[+-]\\d++)?|-?[A-Za-z_.][\\w.]*+|[^\"']");
     private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
-    private static final Pattern NAME = Pattern.compile("\\.?[A-Za-z_]\\w*+(?:\\.[A-Za-z_]\\w*+)*+");
+
+    /** Debezium makes packages of the names of databases, so a part may have a hyphen or begin with a digit. */
+    private static final Pattern NAME = Pattern.compile("\\.?[\\w-]++(?:\\.[\\w-]++)*+");
+
+    private static final Pattern PIECE_OF_NAME = Pattern.compile("[\\w.-]++");
+    private static final Pattern REST_OF_LINE = Pattern.compile("[ \\t\\r]*+(?://[^\\n]*+)?\\n");
+    private static final Pattern END_OF_LINE = Pattern.compile("[ \\t]*+\\n");
+
+    final Spelling spelling = new Spelling();
 
     private final String text;
     private final Matcher matcher;
@@ -24,9 +32,14 @@ final class Tokens {
     private int line = 1;
     private int lineStart;
     private Token current;
+    private Token previous;
 
     /** One token. The end of the text is the empty token. A string has its quotes. */
-    record Token(String text, int line, int column) {
+    record Token(String text, int line, int column, int start) {
+        int end() {
+            return start + text.length();
+        }
+
         SchemaException invalid(String problem) {
             return new SchemaException.InvalidSchema(line, column, problem);
         }
@@ -36,6 +49,10 @@ final class Tokens {
         this.text = text;
         this.matcher = TOKEN.matcher(text);
         this.position = text.startsWith("\uFEFF") ? 1 : 0;
+        if (position > 0) {
+            spelling.replace(0, position, "");
+        }
+        this.previous = tokenAt(position, "");
         this.current = scan();
     }
 
@@ -44,9 +61,15 @@ final class Tokens {
     }
 
     Token next() {
-        Token token = current;
+        previous = current;
         current = scan();
-        return token;
+        return previous;
+    }
+
+    /** The position behind the last token that was read, and behind the rest of its line if only a comment follows. */
+    int endOfStatement() {
+        Matcher rest = REST_OF_LINE.matcher(text).region(previous.end(), text.length());
+        return rest.lookingAt() ? rest.end() : previous.end();
     }
 
     boolean atEnd() {
@@ -87,7 +110,9 @@ final class Tokens {
             if (atEnd()) {
                 throw unexpected("'}'");
             }
-            if (!accept(";")) {
+            if (at(";")) {
+                spelling.replace(next(), ""); // Wire refuses an empty statement in a oneof
+            } else {
                 statement.run();
             }
         }
@@ -129,12 +154,11 @@ final class Tokens {
     /** A name with dots. Spaces may stand beside a dot. */
     String dottedName() {
         Token first = current;
-        if (!first.text().equals(".")
-                && !NAME.matcher(first.text().replaceFirst("\\.$", "")).matches()) {
+        if (!PIECE_OF_NAME.matcher(first.text()).matches()) {
             throw unexpected("a name");
         }
         String name = next().text();
-        while (!atEnd() && (name.endsWith(".") || current.text().startsWith("."))) {
+        while (!atEnd() && (name.endsWith(".") || current.text().startsWith(".") || touchesName())) {
             checkLength(name, first);
             name += next().text();
         }
@@ -142,7 +166,16 @@ final class Tokens {
         if (!NAME.matcher(name).matches()) {
             throw first.invalid("'" + Words.clip(name) + "' is not a name");
         }
+        if (previous.end() - first.start() != name.length()) {
+            spelling.replace(first.start(), previous.end(), name);
+        }
         return name;
+    }
+
+    /** A hyphen begins a new token, as it may be a number's sign. */
+    private boolean touchesName() {
+        return current.start() == previous.end()
+                && PIECE_OF_NAME.matcher(current.text()).matches();
     }
 
     private static void checkLength(String name, Token token) {
@@ -156,7 +189,7 @@ final class Tokens {
         try {
             long value = Long.decode(current.text());
             if (value >= least && value <= most) {
-                next();
+                spelling.replace(next(), Long.toString(value)); // Wire reads 010 as ten
                 return (int) value;
             }
         } catch (NumberFormatException e) {
@@ -193,7 +226,7 @@ final class Tokens {
     }
 
     private Token tokenAt(int start, String content) {
-        return new Token(content, line, start - lineStart + 1);
+        return new Token(content, line, start - lineStart + 1, start);
     }
 
     private int endOfString(int start) {
@@ -219,8 +252,11 @@ final class Tokens {
                 if (end < 2) {
                     throw tokenAt(position, "").invalid("the comment does not end");
                 }
+                endTrailingComment(end);
             } else if (!Character.isWhitespace(text.charAt(position))) {
                 return;
+            } else if (" \t\r\n".indexOf(text.charAt(position)) < 0) {
+                spelling.replace(position, end, " ");
             }
             for (; position < end; position++) {
                 if (text.charAt(position) == '\n') {
@@ -228,6 +264,15 @@ final class Tokens {
                     lineStart = position + 1;
                 }
             }
+        }
+    }
+
+    /** Wire allows nothing on the line behind a comment that follows a statement. */
+    private void endTrailingComment(int end) {
+        if (previous.text().equals(";")
+                && previous.line() == line
+                && !END_OF_LINE.matcher(text).region(end, text.length()).lookingAt()) {
+            spelling.insert(end, "\n");
         }
     }
 }

@@ -39,9 +39,11 @@ final class TypeParser {
     private final Tokens tokens;
     private final OptionParser options;
     private final Syntax syntax;
+    private final MessageOrder order;
     private int depth;
 
-    TypeParser(Tokens tokens, Syntax syntax) {
+    TypeParser(Tokens tokens, Syntax syntax, MessageOrder order) {
+        this.order = order;
         this.tokens = tokens;
         this.options = new OptionParser(tokens);
         this.syntax = syntax;
@@ -61,7 +63,9 @@ final class TypeParser {
     }
 
     DescriptorProto message(String scope) {
-        return body(scope, tokens.definition(scope));
+        String name = tokens.definition(scope);
+        order.declared(Tokens.join(scope, name));
+        return body(scope, name);
     }
 
     private DescriptorProto body(String outer, String name) {
@@ -71,7 +75,8 @@ final class TypeParser {
         }
         DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(name);
         String scope = Tokens.join(outer, name);
-        tokens.block(() -> member(message, scope));
+        MessageOrder.Scope statements = order.scope(message::getNestedTypeCount);
+        tokens.block(() -> statements.read(() -> member(message, scope)));
         addOneofsOfOptionalFields(message);
         depth--;
         return message.build();
@@ -83,7 +88,7 @@ final class TypeParser {
         } else if (tokens.accept("enum")) {
             message.addEnumType(enumeration(scope));
         } else if (tokens.accept("option")) {
-            message.getOptionsBuilder().addUninterpretedOption(options.statement());
+            message.getOptionsBuilder().addAllUninterpretedOption(options.statement());
         } else if (tokens.accept("oneof")) {
             oneof(message, scope);
         } else if (tokens.accept("extend")) {
@@ -115,7 +120,7 @@ final class TypeParser {
         OneofDescriptorProto.Builder oneof = OneofDescriptorProto.newBuilder().setName(tokens.definition(scope));
         tokens.block(() -> {
             if (tokens.accept("option")) {
-                oneof.getOptionsBuilder().addUninterpretedOption(options.statement());
+                oneof.getOptionsBuilder().addAllUninterpretedOption(options.statement());
             } else {
                 message.addField(field(scope, true, message::addNestedType).setOneofIndex(index));
             }
@@ -258,7 +263,7 @@ final class TypeParser {
         EnumDescriptorProto.Builder type = EnumDescriptorProto.newBuilder().setName(tokens.definition(outer));
         tokens.block(() -> {
             if (tokens.accept("option")) {
-                type.getOptionsBuilder().addUninterpretedOption(options.statement());
+                type.getOptionsBuilder().addAllUninterpretedOption(options.statement());
             } else if (tokens.accept("reserved")) {
                 reserved(
                         Integer.MIN_VALUE,

@@ -148,4 +148,35 @@ final class AvroComparisonTest {
     private static String joined(int count, IntFunction<String> part) {
         return IntStream.range(0, count).mapToObj(part).collect(Collectors.joining(","));
     }
+
+    @Test
+    void defaultThatDoesNotFitCountsAsNone() {
+        String symbols = "{'type':'enum','name':'E','symbols':['A']}";
+        String part = "{'type':'record','name':'P','fields':[{'name':'n','type':'int'}]}";
+        String added = record("{'name':'a','type':%s}");
+        for (String unfit : List.of(
+                "'string','default':null",
+                "['null','int'],'default':'null'",
+                "'int','default':'0'",
+                "'int','default':4294967296",
+                symbols + ",'default':'B'",
+                part + ",'default':{}",
+                "{'type':'array','items':'int'},'default':[1,'2']",
+                "'R','default':{}")) {
+            List<String> expected = List.of("R.a READER_FIELD_MISSING_DEFAULT_VALUE");
+            assertEquals(expected, reasons(record(""), added.formatted(unfit), Direction.BACKWARD), unfit);
+            assertEquals(expected, reasons(added.formatted(unfit), record(""), Direction.FORWARD), unfit);
+            assertEquals(List.of(), reasons(added.formatted(unfit), added.formatted(unfit), Direction.BACKWARD), unfit);
+        }
+        for (String fit : List.of(
+                "['null','int'],'default':null",
+                "['null','int'],'default':1",
+                "'double','default':'NaN'",
+                "'double','default':0",
+                "{'type':'string','logicalType':'uuid'},'default':''",
+                symbols + ",'default':'A'",
+                part + ",'default':{'n':1}")) {
+            assertEquals(List.of(), reasons(record(""), added.formatted(fit), Direction.BACKWARD), fit);
+        }
+    }
 }

@@ -114,6 +114,49 @@ final class AvroFormatTest extends SchemaFormatContract {
     }
 
     @Test
+    void typeMayBeUsedBeforeItsDefinition() {
+        String fields = "{'name':'a','type':%s},{'name':'b','type':%s}";
+        String line = "{'type':'record','name':'Line','fields':[{'name':'of','type':['null','R']}]}";
+        assertEquals(
+                avro(record(fields.formatted(line, "'Line'"))).text(),
+                avro(record(fields.formatted("'Line'", line))).text());
+    }
+
+    @Test
+    void referencedTypeMayBeWrittenOutAgain() {
+        String byName = record("{'name':'by','type':'crm.Customer'}");
+        String writtenOut = record("{'name':'by','type':" + CUSTOMER.text() + "}");
+        assertEquals(
+                avro(byName, CUSTOMER).identity(), avro(writtenOut, CUSTOMER).identity());
+        assertEquals(
+                avro(byName, CUSTOMER).resolvedIdentity().orElseThrow(),
+                avro(writtenOut).resolvedIdentity().orElseThrow());
+        assertNotEquals(
+                avro(byName, CUSTOMER).resolvedIdentity(),
+                avro(writtenOut.replace("string", "int")).resolvedIdentity());
+        refused(
+                "line 2, column 1: the type F is defined twice, and the definitions differ",
+                record("{'name':'a','type':{'type':'fixed','size':1,'name':'F'}},"
+                        + "{'name':'b','type':{'type':'fixed','size':2,'name':\n'F'}}"));
+    }
+
+    @Test
+    void recursiveTypeMayBeWrittenOutAgain() {
+        String node = "{'type':'record','name':'Node','x':1,'fields':[{'name':'next','type':['null','Node']}]}";
+        var reference = new ReferencedSchema("Node", json(node));
+        assertEquals(
+                avro(record("{'name':'a','type':'Node'}"), reference).text(),
+                avro(record("{'name':'a','type':" + node + "}"), reference).text());
+    }
+
+    @Test
+    void registeredSchemaMayHaveAnyNames() {
+        String text = json("{'type':'record','name':'R','namespace':'my db','fields':[{'name':'a-b','type':'int'}]}");
+        assertEquals(
+                text, format().parseRegistered(text, List.of()).normalized().text());
+    }
+
+    @Test
     void namespaceOfANestedJavaClassIsAccepted() {
         String text = "{'type':'record','name':'Line','namespace':'shop.Order$','fields':[]}";
         assertEquals(json(text), avro(text).text());
@@ -154,7 +197,7 @@ final class AvroFormatTest extends SchemaFormatContract {
                 json(chain),
                 assertTimeoutPreemptively(
                         Duration.ofSeconds(30), () -> avro(chain).text()));
-        refused("line 1, column 2: the type 'R' is not defined", "['R'," + record("") + "]");
+        assertThrows(SchemaException.LimitExceeded.class, () -> avro(chain.replaceFirst("'type':'R1'", "'type':'R2'")));
     }
 
     @Test

@@ -147,7 +147,90 @@ final class JsonComparisonTest {
         narrower(
                 conditional.formatted("{'properties':{'a':{}}}"),
                 conditional.formatted("{'properties':{'a':{},'b':{}}}"),
+                "$.a PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL",
                 "$.b PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL");
+    }
+
+    @Test
+    void whatABranchMayLeaveUnevaluatedIsNotCompatible() {
+        String closed = "{" + V2020 + "%s,'unevaluatedProperties':false}";
+        String plain = closed.formatted("'properties':{'a':{}}");
+        String removed = "$.a PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL";
+        change(plain, closed.formatted("'anyOf':[{'properties':{'a':" + STRING + "}},{}]"), removed);
+        change(plain, closed.formatted("'if':{'required':['b']},'then':{'properties':{'a':{}}}"), removed);
+        change(plain, closed.formatted("'anyOf':[{'properties':{'a':{}}},{}]"));
+        change(
+                closed.formatted("'allOf':[{'unevaluatedProperties':true}]"),
+                plain,
+                "$.* ADDITIONAL_PROPERTIES_REMOVED");
+        String tuple = "{" + V2020 + "%s,'unevaluatedItems':false}";
+        String one = tuple.formatted("'prefixItems':[{}]");
+        change(one, tuple.formatted("'anyOf':[{'prefixItems':[" + STRING + "]},{}]"), "$ UNEVALUATED_ITEMS_CHANGED");
+        change(tuple.formatted("'allOf':[{'unevaluatedItems':true}]"), one, "$ UNEVALUATED_ITEMS_CHANGED");
+        change(
+                tuple.formatted("'contains':{}"),
+                tuple.formatted("'anyOf':[{'contains':" + STRING + "},{}]"),
+                "$ UNEVALUATED_ITEMS_CHANGED");
+    }
+
+    @Test
+    void closedSchemaWithBranchesMayGrow() {
+        String closed = "{" + V2020 + "'properties':{%s},'%s':[%s],'unevaluatedProperties':false}";
+        String branches =
+                object("'a':" + STRING, "'required':['a']") + "," + object("'b':" + STRING, "'required':['b']");
+        for (String union : List.of("anyOf", "oneOf")) {
+            String first = closed.formatted("", union, branches);
+            change(first, closed.formatted("'c':" + STRING, union, branches));
+            change(first, closed.formatted("", union, branches + "," + object("'c':{}", "'required':['c']")));
+        }
+    }
+
+    @Test
+    void patternWithALookAheadDecidesWhichPropertiesItCovers() {
+        String others = "'patternProperties':{'^(?!x)':" + STRING + "}";
+        change(object("'x':{}", CLOSED), object("'x':{}", CLOSED, others));
+        change("{'enum':['a','b']}", "{'pattern':'^(?!a)'}", "$ VALUE_REFUSED");
+    }
+
+    /** Mostly keywords that evaluate, so that many pairs differ in what a branch evaluates. */
+    @Test
+    void compatibleSchemasWithUnevaluatedKeywordsAcceptTheWritersValues() {
+        List<String> parts = List.of(
+                "{}",
+                "{'properties':{'a':{}}}",
+                "{'properties':{'a':" + STRING + ",'b':{}}}",
+                "{'required':['b'],'patternProperties':{'^a':{}}}",
+                "{'additionalProperties':{'type':'integer'}}",
+                "{'unevaluatedProperties':{'type':'integer'},'unevaluatedItems':{'type':'integer'}}",
+                "{'prefixItems':[{'type':'integer'}]}",
+                "{'contains':" + STRING + "}");
+        List<String> forms = List.of(
+                "'allOf':[%s,%s]",
+                "'anyOf':[%s,%s]",
+                "'if':%s,'then':%s",
+                "'if':%s,'else':%s",
+                "'allOf':[%s],'dependentSchemas':{'b':%s}");
+        List<ParsedSchema> schemas = forms.stream()
+                .flatMap(form -> parts.stream().flatMap(one -> parts.stream().map(other -> form.formatted(one, other))))
+                .map(body -> "{" + V2020 + body + ",'unevaluatedProperties':false,'unevaluatedItems':false}")
+                .map(JsonSchemaFormatTest::schema)
+                .toList();
+        List<Set<String>> accepted = schemas.stream()
+                .map(schema ->
+                        VALUES.stream().filter(value -> fits(schema, value)).collect(Collectors.toSet()))
+                .toList();
+        for (int r = 0; r < schemas.size(); r++) {
+            ParsedSchema reader = schemas.get(r);
+            assertEquals(List.of(), reader.compareWith(schema(reader.text()), Direction.BACKWARD), reader.text());
+            for (int w = r % 3; w < schemas.size(); w += 3) {
+                ParsedSchema writer = schemas.get(w);
+                assertTrue(
+                        accepted.get(r).containsAll(accepted.get(w))
+                                || !reader.compareWith(writer, Direction.BACKWARD)
+                                        .isEmpty(),
+                        () -> reader.text() + " reads " + writer.text());
+            }
+        }
     }
 
     @Test

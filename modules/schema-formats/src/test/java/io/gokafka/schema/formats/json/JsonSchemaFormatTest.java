@@ -180,10 +180,39 @@ final class JsonSchemaFormatTest extends SchemaFormatContract {
     }
 
     @Test
-    void patternsRunInLinearTimeOrNotAtAll() {
+    void plainPatternsRunInLinearTime() {
         accepts(schema("{'pattern':'^(.*a){20}$'}"), "'" + "a".repeat(20) + "'", "'" + "a".repeat(5_000) + "!'");
         accepts(schema("{'pattern':'^\\\\u00e9\\\\d$'}"), "'é1'", "'e1'");
-        assertTrue(fits(schema("{'pattern':'^(?!a)'}"), "'a'"));
+    }
+
+    @Test
+    void patternsWithLookAheadsAndBackReferencesAreEvaluated() {
+        accepts(schema("{'pattern':'^(?!a)'}"), "'b'", "'a'");
+        accepts(schema("{'not':{'pattern':'^(?=.*[0-9|)^$])'}}"), "'a?=('", "'a|'");
+        accepts(schema("{'pattern':'(?<!x)(.)\\\\1{2}$'}"), "'baaa'", "'xaaa'");
+        accepts(schema("{'patternProperties':{'^(?!x-)':{'type':'string'}}}"), "{'x-a':1,'b':''}", "{'b':1}");
+    }
+
+    @Test
+    void patternThatTakesTooLongRefusesTheValue() {
+        for (String regex : List.of(
+                "^(?=a)(.*a){20}$", "(|)".repeat(60) + "(?!)", "^?".repeat(60) + "(?!)", "(?=a)^{999999999}b")) {
+            assertThrows(
+                    SchemaException.LimitExceeded.class,
+                    () -> new Effort(10_000).finds(regex, "a".repeat(50) + "!"),
+                    regex);
+        }
+        assertThrows(SchemaException.LimitExceeded.class, () -> new Effort(10_000).finds("(?=a)b{0}{999999999}", "a"));
+    }
+
+    @Test
+    void registeredSchemaWithARefToAnAddressKeepsItsText() {
+        String text = json("{'$ref':'other.json'}");
+        ParsedSchema held = format().parseRegistered(text, List.of());
+        assertEquals(text, held.text());
+        assertEquals(
+                1,
+                schema("{}").compareWith(held, ParsedSchema.Direction.BACKWARD).size());
     }
 
     @Test

@@ -79,13 +79,16 @@ final class ProtobufFormatTest extends SchemaFormatContract {
 
     /** Each descriptor was made by {@code protoc -o NAME.desc NAME.txt}. */
     @Test
-    void textGivesTheDescriptorOfProtocAndBothHaveOneIdentity() throws IOException {
+    void textGivesTheDescriptorOfProtoc() throws IOException {
         for (String name : List.of("shop", "legacy", "edition")) {
             FileDescriptorProto expected =
                     FileDescriptorSet.parseFrom(resource(name + ".desc")).getFile(0);
             ParsedSchema fromText = proto(new String(resource(name + ".txt"), StandardCharsets.UTF_8));
             ParsedSchema fromDescriptor = proto(base64(expected));
-            assertEquals(fromText.identity(), fromDescriptor.identity(), fromDescriptor.text());
+            // Only shop.txt declares a message behind a map. See MessageIndexesTest.
+            assertEquals(
+                    !name.equals("shop"), fromText.identity().equals(fromDescriptor.identity()), fromDescriptor.text());
+            assertEquals(fromText.unorderedIdentity(), fromDescriptor.unorderedIdentity());
             for (ParsedSchema schema : List.of(fromText, fromDescriptor)) {
                 assertEquals(
                         expected.toBuilder().setName("default").toString(),
