@@ -14,6 +14,7 @@ import io.gokafka.api.request.ListSchemas;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.SchemaConflict;
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.request.SchemaVersion;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,7 +120,49 @@ class SchemaCommandsTest {
                                 + request.mode().map(SchemaMode::name).orElse("-"))
                         .toList());
         assertTrue(result.out().contains("1 subject in other contexts"), result.out());
-        assertTrue(result.out().contains("rule sets and the metadata of 1 version"), result.out());
+        assertTrue(result.out().contains("rule sets of 1 version"), result.out());
+    }
+
+    @Test
+    void anImportBringsGuidsAndMetadataAlsoForAVersionThatIsHereWithoutThem() throws IOException {
+        UUID guid = sourceWithGuid();
+        here.add(new ListSchemas.Entry(version("z", 10), new SchemaDefinition("AVRO", "\"int\"")));
+        cluster.answering(
+                RegisterSchema.class,
+                request -> new RegisterSchema.Result(
+                        new SchemaVersion("z", 1, 10, "AVRO", false, 0, request.guid()), request.schema(), false));
+
+        Shell.Result result = importWith("basic.auth.user.info=ann:secret");
+
+        assertEquals(0, result.code(), result.out());
+        assertFalse(result.out().contains("Left out"), result.out());
+        RegisterSchema sent = cluster.asked(RegisterSchema.class).getFirst();
+        assertEquals(Optional.of(guid), sent.guid());
+        assertEquals(
+                new SchemaMetadata(
+                        Map.of("owner", "ann"),
+                        List.of(new SchemaMetadata.Tagged("a", List.of("PII"))),
+                        List.of("owner")),
+                sent.schema().metadata());
+    }
+
+    @Test
+    void anImportSaysThatAnEarlierBrokerHasDroppedGuidsAndMetadata() throws IOException {
+        var _ = sourceWithGuid();
+
+        Shell.Result result = importWith("basic.auth.user.info=ann:secret");
+
+        assertEquals(0, result.code(), result.out());
+        assertTrue(result.out().contains("Left out: GUIDs and metadata"), result.out());
+    }
+
+    private UUID sourceWithGuid() {
+        UUID guid = new UUID(1, 2);
+        answers.put("/subjects", "[\"z\"]");
+        answers.put("/subjects/z/versions/1", """
+                {"id":10,"guid":"%s","schema":"\\"int\\"",
+                 "metadata":{"properties":{"owner":"ann"},"tags":{"a":["PII"]},"sensitive":["owner"]}}""".formatted(guid));
+        return guid;
     }
 
     @Test

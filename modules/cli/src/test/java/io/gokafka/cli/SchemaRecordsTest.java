@@ -15,8 +15,10 @@ import io.gokafka.cli.command.Connector;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,23 @@ class SchemaRecordsTest {
         assertArrayEquals(
                 new byte[] {0, 0, 0, 0, 7, 2, '\n'}, run("", "consume", "t").bytes());
         assertEquals("0 {\"n\":1}\n", ok("", "consume", "t", "--decode", "--format", "%o %v"));
+    }
+
+    @Test
+    void aHeaderMayNameTheSchemaAndACopyOfTheDecodedLineStaysReadable() {
+        byte[] guid =
+                ByteBuffer.allocate(18).put((byte) 1).putLong(0).putLong(6).array();
+        ok(
+                "{\"valueBase64\":\"CgF4\",\"headers\":[{\"key\":\"__value_schema_id\",\"valueBase64\":\""
+                        + Base64.getEncoder().encodeToString(guid) + "\"}]}\n",
+                "produce",
+                "t",
+                "--input",
+                "json");
+
+        assertEquals("{\"item\":\"x\"}\n", ok("", "consume", "t", "--decode"));
+        ok(ok("", "consume", "t", "--decode", "--output", "json"), "produce", "copy", "--input", "json");
+        assertEquals("{\"item\":\"x\"}\n", ok("", "consume", "copy", "--decode"));
     }
 
     @Test
@@ -155,11 +174,13 @@ class SchemaRecordsTest {
     }
 
     private static DescribeSchema.Result describe(DescribeSchema request) {
-        SchemaDefinition schema = SCHEMAS.get(request.id());
+        int id =
+                request.guid().map(guid -> (int) guid.getLeastSignificantBits()).orElse(request.id());
+        SchemaDefinition schema = SCHEMAS.get(id);
         if (schema == null) {
             throw new RequestException(ErrorCode.UNKNOWN_SCHEMA, "no schema has this id");
         }
-        return new DescribeSchema.Result(request.id(), schema, List.of(), List.of());
+        return new DescribeSchema.Result(id, schema, List.of(), List.of());
     }
 
     private static DescribeSchemaVersion.Result describe(DescribeSchemaVersion request) {

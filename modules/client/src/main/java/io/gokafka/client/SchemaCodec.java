@@ -1,9 +1,11 @@
 package io.gokafka.client;
 
 import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.schema.FramedBytes;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.api.schema.WireFormat;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -30,7 +32,9 @@ public final class SchemaCodec {
     private final SchemaFormats formats;
 
     /** The schema that was used longest ago is first. */
-    private final LinkedHashMap<Integer, ParsedSchema> cache = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<SchemaKey, Known> cache = new LinkedHashMap<>(16, 0.75f, true);
+
+    private record Known(int id, ParsedSchema schema) {}
 
     SchemaCodec(Schemas schemas, SchemaFormats formats) {
         this.schemas = schemas;
@@ -51,18 +55,32 @@ public final class SchemaCodec {
         return schema(WireFormat.schemaId(framed).orElseThrow()).decode(WireFormat.payload(framed));
     }
 
+    /** A key or value as JSON, also when a header of its record names the schema. */
+    public ParsedSchema.Decoded decode(FramedBytes framed) {
+        return known(framed.schema()).schema().decode(framed.payload());
+    }
+
+    /** The id of the schema that a record names. */
+    public int id(SchemaKey key) {
+        return key.guid().isEmpty() ? key.id() : known(key).id();
+    }
+
     /** The parsed schema of an id. */
     public ParsedSchema schema(int id) {
+        return known(SchemaKey.of(id)).schema();
+    }
+
+    private Known known(SchemaKey key) {
         synchronized (cache) {
-            ParsedSchema known = cache.get(id);
+            Known known = cache.get(key);
             if (known != null) {
                 return known;
             }
         }
-        DescribeSchema.Result found = schemas.describe(id);
-        ParsedSchema parsed = found.schema().parse(formats, found.dependencies());
+        DescribeSchema.Result found = schemas.describe(key);
+        Known parsed = new Known(found.id(), found.schema().parseRegistered(formats, found.dependencies()));
         synchronized (cache) {
-            cache.put(id, parsed);
+            cache.put(key, parsed);
             if (cache.size() > MOST_CACHED) {
                 cache.pollFirstEntry();
             }

@@ -15,11 +15,13 @@ import io.gokafka.api.request.ListSchemaVersions;
 import io.gokafka.api.request.ListSchemas;
 import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.RegisterSchema;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.client.cluster.Caller;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,9 +54,19 @@ public final class Schemas {
         return register(new RegisterSchema(subject, schema)).version();
     }
 
-    /** As {@link RegisterSchema} says: also with normalization, or with a given id and version. */
+    /** As {@link RegisterSchema} says: also with normalization, or with a given id, version and GUID. */
     public RegisterSchema.Result register(RegisterSchema request) {
-        return caller.ask(request);
+        RegisterSchema.Result done = caller.ask(request);
+        boolean needsLevel = !request.schema().metadata().isEmpty()
+                || (request.id() != 0 && request.guid().isPresent());
+        if (needsLevel && done.version().guid().isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.UNSUPPORTED,
+                    "a broker of an earlier version has registered the schema as id "
+                            + done.version().id()
+                            + ", without its metadata and its GUID: upgrade all brokers, then register the schema again");
+        }
+        return done;
     }
 
     /** Whether the subject's compatibility level allows a schema as the next version. Changes nothing. */
@@ -75,6 +87,11 @@ public final class Schemas {
     /** The schema of an id, without the id's versions; see {@link DescribeSchema}. */
     public DescribeSchema.Result describe(int id) {
         return caller.ask(new DescribeSchema(id));
+    }
+
+    /** The schema of an id or a GUID, without its versions; see {@link DescribeSchema}. */
+    public DescribeSchema.Result describe(SchemaKey key) {
+        return caller.ask(new DescribeSchema(key, DescribeSchema.Detail.SCHEMA));
     }
 
     /** The schema of an id, with all versions that have the id. */

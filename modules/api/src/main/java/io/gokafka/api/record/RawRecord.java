@@ -60,6 +60,27 @@ public final class RawRecord {
         return valueSize == NULL ? null : bytes.slice(valueAt, valueSize);
     }
 
+    /**
+     * The value of the last header of a name; null when there is no such header, or when its value is null.
+     *
+     * @param name in UTF-8
+     * @throws InvalidBatchException when the headers are malformed
+     */
+    public @Nullable ByteBuffer lastHeader(byte[] name) {
+        ByteBuffer in = bytes.duplicate().position(valueAt + Math.max(0, valueSize));
+        ByteBuffer last = null;
+        for (int left = Varint.readInt(in); left > 0; left--) {
+            int nameSize = fieldSize(in);
+            int nameAt = skip(in, nameSize);
+            int size = fieldSize(in);
+            int at = skip(in, size);
+            if (nameSize == name.length && bytes.slice(nameAt, nameSize).equals(ByteBuffer.wrap(name))) {
+                last = size == NULL ? null : bytes.slice(at, size);
+            }
+        }
+        return last;
+    }
+
     /** Whether it has no value: a tombstone in a compacted topic. */
     public boolean isTombstone() {
         return valueSize == NULL;

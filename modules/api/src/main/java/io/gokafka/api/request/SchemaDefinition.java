@@ -6,6 +6,7 @@ import io.gokafka.api.schema.SchemaFormats;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * A schema as its author writes it.
@@ -13,8 +14,9 @@ import java.util.Set;
  * @param type the name of the format: {@link #AVRO}, {@link #PROTOBUF} or {@link #JSON}
  * @param text the schema
  * @param references the registered schemas that the text uses
+ * @param metadata part of the schema: the same text with other metadata has another id
  */
-public record SchemaDefinition(String type, String text, List<Reference> references) {
+public record SchemaDefinition(String type, String text, List<Reference> references, SchemaMetadata metadata) {
     /** The type of Avro's schemas. */
     public static final String AVRO = "AVRO";
 
@@ -28,9 +30,34 @@ public record SchemaDefinition(String type, String text, List<Reference> referen
         references = List.copyOf(references);
     }
 
+    /** A schema without metadata. */
+    public SchemaDefinition(String type, String text, List<Reference> references) {
+        this(type, text, references, SchemaMetadata.NONE);
+    }
+
     /** A schema without references. */
     public SchemaDefinition(String type, String text) {
         this(type, text, List.of());
+    }
+
+    /** This schema with other metadata. */
+    public SchemaDefinition withMetadata(SchemaMetadata other) {
+        return new SchemaDefinition(type, text, references, other);
+    }
+
+    /** This schema with another text. */
+    public SchemaDefinition withText(String other) {
+        return new SchemaDefinition(type, other, references, metadata);
+    }
+
+    /**
+     * The GUID that a registry gives this schema, unless an import brings another GUID. Call it on the schema as it is stored. Records
+     * carry GUIDs, so the result never changes between releases.
+     *
+     * @param referenceIds the ids of {@link #references}, in their order
+     */
+    public UUID derivedGuid(List<Integer> referenceIds) {
+        return SchemaGuid.of(this, referenceIds);
     }
 
     /**
@@ -39,17 +66,25 @@ public record SchemaDefinition(String type, String text, List<Reference> referen
      * @param dependencies as in {@link DescribeSchema.Result}
      */
     public ParsedSchema parse(SchemaFormats formats, List<SchemaDependency> dependencies) {
+        return formats.get(type).parse(text, referenced(dependencies));
+    }
+
+    /**
+     * Parses the text of a schema that the registry has returned, as {@link io.gokafka.api.schema.SchemaFormat#parseRegistered} does.
+     *
+     * @param dependencies as in {@link DescribeSchema.Result}
+     */
+    public ParsedSchema parseRegistered(SchemaFormats formats, List<SchemaDependency> dependencies) {
+        return formats.get(type).parseRegistered(text, referenced(dependencies));
+    }
+
+    private static List<ReferencedSchema> referenced(List<SchemaDependency> dependencies) {
         Set<String> names = new HashSet<>();
-        return formats.get(type)
-                .parse(
-                        text,
-                        dependencies.stream()
-                                .filter(dependency ->
-                                        names.add(dependency.reference().name()))
-                                .map(dependency -> new ReferencedSchema(
-                                        dependency.reference().name(),
-                                        dependency.schema().text()))
-                                .toList());
+        return dependencies.stream()
+                .filter(dependency -> names.add(dependency.reference().name()))
+                .map(dependency -> new ReferencedSchema(
+                        dependency.reference().name(), dependency.schema().text()))
+                .toList();
     }
 
     /**

@@ -81,6 +81,14 @@ public record HttpRequest(
         return all;
     }
 
+    /** All values of a parameter that may be repeated, decoded and in their order. */
+    public List<String> parameterValues(String name) {
+        return Arrays.stream(query.split("&"))
+                .filter(pair -> pair.startsWith(name + "="))
+                .map(pair -> decoded(pair.substring(name.length() + 1).replace('+', ' ')))
+                .toList();
+    }
+
     /** The parts of the path between its slashes, decoded. */
     public List<String> segments() {
         return Arrays.stream(path.split("/")).skip(1).map(HttpRequest::decoded).toList();

@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.schema.WireFormat;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -88,6 +91,31 @@ final class ConsoleSchemasTest {
         assertTrue(text(values.get(2), "problem").contains("do not fit schema " + first), values.toString());
         assertTrue(text(values.get(3), "problem").contains("9999, but the registry has no such schema"));
         assertEquals(values.reversed(), values("decode=true&direction=backward"));
+    }
+
+    @Test
+    void aRecordWhoseHeaderHasTheGuidIsDecodedAlsoWhenItIsWrittenAgainAsJson() {
+        cluster.ask(new CreateTopic("by-guid", 1, 1, Map.of(), false));
+        UUID guid = cluster.ask(new DescribeSchema(first)).guid().orElseThrow();
+        byte[] header = ByteBuffer.allocate(17)
+                .put((byte) 1)
+                .putLong(guid.getMostSignificantBits())
+                .putLong(guid.getLeastSignificantBits())
+                .array();
+        String headers = "'headers':[{'name':'__value_schema_id','valueBase64':'"
+                + Base64.getEncoder().encodeToString(header) + "'}]";
+        cluster.json("POST topics/by-guid/records", "{'valueBase64':'AgJY'," + headers + "}");
+        cluster.json(
+                "POST topics/by-guid/records",
+                "{" + headers + ","
+                        + record(first, "{'id':1,'to':{'city':'X'}}").substring(1));
+
+        String json = "{\"id\":1,\"to\":{\"city\":\"X\"}}";
+        assertEquals(
+                List.of(json, json),
+                objects(cluster.json("GET topics/by-guid/records?decode=true", ""), "records").stream()
+                        .map(record -> text(record.getAsJsonObject("value").getAsJsonObject("decoded"), "json"))
+                        .toList());
     }
 
     @Test

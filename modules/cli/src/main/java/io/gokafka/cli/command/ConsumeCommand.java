@@ -8,7 +8,6 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.schema.RecordDecoder;
-import io.gokafka.cli.text.Decoding;
 import io.gokafka.cli.text.RecordTemplate;
 import io.gokafka.cli.text.StartPosition;
 import io.gokafka.client.Consumer;
@@ -103,7 +102,7 @@ final class ConsumeCommand implements Command {
         RecordDecoder decoder = new RecordDecoder(late::codec);
         Predicate<Record> wanted = filter.wanted(
                 group != null,
-                decode ? decoder::decode : _ -> Decoding.PLAIN,
+                decode ? Optional.of(decoder) : Optional.empty(),
                 invocation.terminal().err());
         List<OffsetRange> ranges =
                 filter.ranges(start.isPresent() || target.partition().isPresent(), group != null, follow);

@@ -5,12 +5,13 @@ import io.gokafka.api.record.Record;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.search.RecordSearch;
 import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.schema.RecordDecoder;
 import io.gokafka.cli.text.Decoding;
 import io.gokafka.cli.text.Texts;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,7 @@ final class FilterOptions {
     }
 
     /** The records to print. The search looks at the JSON that {@code decoder} gives, and else at the bytes. */
-    Predicate<Record> wanted(boolean inGroup, Function<byte @Nullable [], Decoding> decoder, PrintStream err) {
+    Predicate<Record> wanted(boolean inGroup, Optional<RecordDecoder> decoder, PrintStream err) {
         if (search == null && (isRegex || in != RecordSearch.Part.ALL)) {
             throw CliException.usage("--regex and --in belong to --search; give the text to search for");
         }
@@ -84,7 +85,10 @@ final class FilterOptions {
                     "with --search or --filter the group would pass records that are not printed; leave out --group");
         }
         return record -> wanted.test(
-                () -> text(record.key(), decoder, err), () -> text(record.value(), decoder, err), record.headers());
+                () -> text(record.key(), decoder.map(each -> each.key(record)).orElse(Decoding.PLAIN), err),
+                () -> text(
+                        record.value(), decoder.map(each -> each.value(record)).orElse(Decoding.PLAIN), err),
+                record.headers());
     }
 
     private RecordSearch compile() {
@@ -97,9 +101,7 @@ final class FilterOptions {
     }
 
     /** A record that is not printed would not show that it could not be decoded, so the first failure is reported. */
-    private @Nullable String text(
-            byte @Nullable [] bytes, Function<byte @Nullable [], Decoding> decoder, PrintStream err) {
-        Decoding decoding = decoder.apply(bytes);
+    private @Nullable String text(byte @Nullable [] bytes, Decoding decoding, PrintStream err) {
         if (decoding instanceof Decoding.Failed failed && !hasReported) {
             hasReported = true;
             err.println("gokafka: records that cannot be decoded are searched as bytes; the first: "

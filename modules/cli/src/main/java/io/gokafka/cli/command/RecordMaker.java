@@ -1,6 +1,7 @@
 package io.gokafka.cli.command;
 
 import io.gokafka.api.record.Header;
+import io.gokafka.api.schema.FramedBytes;
 import io.gokafka.cli.schema.PartEncoder;
 import io.gokafka.cli.text.JsonRecord;
 import io.gokafka.client.ProducerRecord;
@@ -40,7 +41,18 @@ record RecordMaker(TargetOptions.Target target, List<Header> headers, PartEncode
                 keepsPartition ? line.partition() : target.partition(),
                 keys.encode(line.key(), line.keySchema()),
                 values.encode(line.value(), line.valueSchema()),
-                Stream.concat(line.headers().stream(), headers.stream()).toList(),
+                Stream.concat(line.headers().stream().filter(header -> !isReplaced(header, line)), headers.stream())
+                        .toList(),
                 line.timestamp());
+    }
+
+    /** An encoded key or value begins with its schema's id. A header that names a schema would make readers take that id for data. */
+    private boolean isReplaced(Header header, JsonRecord line) {
+        return switch (header.key()) {
+            case FramedBytes.KEY_HEADER -> keys.hasSchema() || line.keySchema().isPresent();
+            case FramedBytes.VALUE_HEADER ->
+                values.hasSchema() || line.valueSchema().isPresent();
+            default -> false;
+        };
     }
 }

@@ -52,7 +52,7 @@ final class RecordSink {
     }
 
     static RecordSink decodedJson(Terminal terminal, long limit, RecordDecoder decoder) {
-        return new RecordSink(terminal, limit, new RecordJson(decoder::decode)::write);
+        return new RecordSink(terminal, limit, new RecordJson(decoder::key, decoder::value)::write);
     }
 
     boolean isFull() {

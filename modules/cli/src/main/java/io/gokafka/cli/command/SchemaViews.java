@@ -2,6 +2,7 @@ package io.gokafka.cli.command;
 
 import io.gokafka.api.request.SchemaConflict;
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.cli.text.JsonWriter;
 import java.util.List;
@@ -47,6 +48,25 @@ final class SchemaViews {
                         .field("subject", reference.subject())
                         .field("version", reference.version())
                         .endObject());
+        json.endArray();
+    }
+
+    /** As in the REST API; nothing for a schema without metadata. */
+    static void metadata(JsonWriter json, SchemaMetadata metadata) {
+        if (metadata.isEmpty()) {
+            return;
+        }
+        json.name("metadata").object().name("properties").object();
+        metadata.properties().forEach(json::field);
+        json.endObject().name("tags").object();
+        metadata.tags().forEach(tagged -> texts(json.name(tagged.path()), tagged.tags()));
+        texts(json.endObject().name("sensitive"), metadata.sensitive());
+        json.endObject();
+    }
+
+    private static void texts(JsonWriter json, List<String> texts) {
+        json.array();
+        texts.forEach(json::value);
         json.endArray();
     }
 

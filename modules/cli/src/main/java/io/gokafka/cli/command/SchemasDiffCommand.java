@@ -98,11 +98,13 @@ final class SchemasDiffCommand implements Command {
         return switch (name) {
             case SchemaName.Id(int id) -> {
                 DescribeSchema.Result found = schemas.describe(id);
-                yield new Side("id:" + id, found.schema().parse(formats, found.dependencies()));
+                yield new Side("id:" + id, found.schema().parseRegistered(formats, found.dependencies()));
             }
             case SchemaName.Version(String subject, int number) -> {
                 DescribeSchemaVersion.Result found = schemas.describe(subject, number, number != SchemaVersion.LATEST);
-                yield new Side(SchemaViews.name(found.version()), found.schema().parse(formats, found.dependencies()));
+                yield new Side(
+                        SchemaViews.name(found.version()),
+                        found.schema().parseRegistered(formats, found.dependencies()));
             }
         };
     }

@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeSchemaVersion;
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -51,7 +52,8 @@ final class SchemasShowCommand implements Command {
                 DescribeSchemaVersion.Result found = schemas.describe(subject, number, number != SchemaVersion.LATEST);
                 SchemaVersion version = found.version();
                 yield new Found(
-                        new DescribeSchema.Result(version.id(), found.schema(), found.dependencies(), List.of(version)),
+                        new DescribeSchema.Result(
+                                version.id(), found.schema(), found.dependencies(), List.of(version), version.guid()),
                         found.referencedBy());
             }
         };
@@ -64,7 +66,8 @@ final class SchemasShowCommand implements Command {
         }
         String text = found.schema()
                 .schema()
-                .parse(invocation.connector().schemaFormats(), found.schema().dependencies())
+                .parseRegistered(
+                        invocation.connector().schemaFormats(), found.schema().dependencies())
                 .displayText()
                 .stripTrailing();
         // A file must get the schema unchanged, and a screen no control characters.
@@ -80,12 +83,20 @@ final class SchemasShowCommand implements Command {
         DescribeSchema.Result schema = found.schema();
         List<String> lines = new ArrayList<>();
         lines.add("Id:             " + schema.id());
+        schema.guid().ifPresent(guid -> lines.add("GUID:           " + guid));
         lines.add("Type:           " + schema.schema().type());
         lines.add("Version:        " + SchemaViews.names(schema.versions()));
         schema.schema()
                 .references()
                 .forEach(reference -> lines.add(
                         "Reference:      " + reference.name() + "=" + reference.subject() + "@" + reference.version()));
+        SchemaMetadata metadata = schema.schema().metadata();
+        metadata.properties()
+                .forEach((name, value) -> lines.add("Property:       " + name + "="
+                        + (metadata.sensitive().contains(name) ? "(sensitive)" : value)));
+        metadata.tags()
+                .forEach(tagged ->
+                        lines.add("Tags:           " + tagged.path() + "=" + String.join(",", tagged.tags())));
         if (!found.referencedBy().isEmpty()) {
             lines.add("Referenced by:  " + SchemaViews.names(found.referencedBy()));
         }
@@ -98,7 +109,9 @@ final class SchemasShowCommand implements Command {
                 .field("id", schema.id())
                 .field("type", schema.schema().type())
                 .field("schema", schema.schema().text());
+        schema.guid().ifPresent(guid -> json.field("guid", guid.toString()));
         SchemaViews.references(json, schema.schema());
+        SchemaViews.metadata(json, schema.schema().metadata());
         SchemaViews.array(json.name("versions"), schema.versions());
         SchemaViews.array(json.name("referencedBy"), found.referencedBy());
         json.endObject();

@@ -2,6 +2,7 @@ package io.gokafka.cli.schema;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Record;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.cli.text.Decoding;
 import io.gokafka.cli.text.Texts;
 import java.io.PrintStream;
@@ -16,7 +17,7 @@ public final class DecodedText {
 
     private final RecordDecoder decoder;
     private final PrintStream err;
-    private final Set<Integer> reported = new HashSet<>();
+    private final Set<SchemaKey> reported = new HashSet<>();
 
     /** Failures are reported to {@code err}. */
     public DecodedText(RecordDecoder decoder, PrintStream err) {
@@ -29,19 +30,19 @@ public final class DecodedText {
         return new Record(
                 record.offset(),
                 record.timestamp(),
-                text("key", record.key(), partition, record.offset()),
-                text("value", record.value(), partition, record.offset()),
+                text("key", record.key(), decoder.key(record), partition, record.offset()),
+                text("value", record.value(), decoder.value(record), partition, record.offset()),
                 record.headers());
     }
 
-    private byte @Nullable [] text(String part, byte @Nullable [] bytes, TopicPartition partition, long offset) {
-        Decoding decoding = decoder.decode(bytes);
+    private byte @Nullable [] text(
+            String part, byte @Nullable [] bytes, Decoding decoding, TopicPartition partition, long offset) {
         if (decoding instanceof Decoding.Json decoded) {
             return decoded.json().getBytes(StandardCharsets.UTF_8);
         }
-        if (decoding instanceof Decoding.Failed(int id, String reason)
+        if (decoding instanceof Decoding.Failed(SchemaKey schema, String reason)
                 && reported.size() < MOST_NOTES
-                && reported.add(id)) {
+                && reported.add(schema)) {
             err.println("gokafka: the " + part + " of " + partition + "@" + offset + " is written as bytes: "
                     + Texts.printable(reason) + "; --output json gives the reason for each record");
         }

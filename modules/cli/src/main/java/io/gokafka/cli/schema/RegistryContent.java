@@ -4,6 +4,8 @@ import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaSettings;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * What another registry holds.
@@ -16,7 +18,8 @@ import java.util.Map;
 public record RegistryContent(
         List<Version> versions, Map<String, SchemaSettings> settings, List<String> notes, List<String> unread) {
     /** One version of a subject. */
-    public record Version(String subject, int version, int id, SchemaDefinition schema, boolean deleted) {
+    public record Version(
+            String subject, int version, int id, SchemaDefinition schema, Optional<UUID> guid, boolean deleted) {
         SchemaName.Version name() {
             return new SchemaName.Version(subject, version);
         }

@@ -6,6 +6,7 @@ import io.gokafka.api.request.ListSchemas;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.cli.schema.RegistryContent.Version;
 import io.gokafka.client.Schemas;
 import java.util.ArrayDeque;
@@ -44,6 +45,10 @@ public final class RegistryImport {
     private final Set<SchemaName.Version> copied = new HashSet<>();
 
     private final List<String> problems = new ArrayList<>();
+
+    /** Why this cluster takes no GUIDs and no metadata. */
+    private Optional<String> tooOld = Optional.empty();
+
     private int imported;
     private int deleted;
 
@@ -91,6 +96,8 @@ public final class RegistryImport {
         int highestThere =
                 source.versions().stream().mapToInt(Version::id).max().orElse(0);
         List<String> notes = new ArrayList<>(source.notes());
+        tooOld.ifPresent(why ->
+                notes.add("Left out: GUIDs and metadata. Run the import again to add them. The cluster says: " + why));
         if (highestThere > highestHere) {
             notes.add(
                     "The source has ids up to " + highestThere + ", and this registry may give the ids above "
@@ -140,15 +147,42 @@ public final class RegistryImport {
             problems.add(version + " (id " + version.id() + "): " + obstacle.get());
             return;
         }
-        if (!hereByName.containsKey(version.name())) {
-            if (!isDryRun) {
-                settings.beginImport(version.subject());
-                var _ = target.register(new RegisterSchema(
-                        version.subject(), version.schema(), false, version.id(), version.version()));
-            }
-            imported++;
+        ListSchemas.Entry here = hereByName.get(version.name());
+        if (!isDryRun && (here == null || lacksGuidOrMetadata(here, version))) {
+            settings.beginImport(version.subject());
+            register(version);
         }
+        imported += here == null ? 1 : 0;
         copied.add(version.name());
+    }
+
+    /** An import below feature level 13 has left both out. */
+    private static boolean lacksGuidOrMetadata(ListSchemas.Entry here, Version version) {
+        SchemaMetadata metadata = version.schema().metadata();
+        return (version.guid().isPresent()
+                        && !version.guid().equals(here.version().guid()))
+                || (!metadata.isEmpty() && !metadata.equals(here.schema().metadata()));
+    }
+
+    private void register(Version version) {
+        if (tooOld.isEmpty()) {
+            try {
+                var _ = target.register(new RegisterSchema(
+                        version.subject(), version.schema(), false, version.id(), version.version(), version.guid()));
+                return;
+            } catch (RequestException e) {
+                if (e.code() != ErrorCode.UNSUPPORTED) {
+                    throw e;
+                }
+                tooOld = Optional.of(e.failure().message());
+            }
+        }
+        var _ = target.register(new RegisterSchema(
+                version.subject(),
+                version.schema().withMetadata(SchemaMetadata.NONE),
+                false,
+                version.id(),
+                version.version()));
     }
 
     private Optional<String> obstacle(Version version) {
@@ -167,7 +201,8 @@ public final class RegistryImport {
             return Optional.of("this version has id " + sameName.version().id() + " here");
         }
         return Optional.ofNullable(hereById.get(version.id()))
-                .filter(here -> !isSame(here, version.schema()))
+                .filter(here -> !isSame(
+                        here, version.schema().withMetadata(here.schema().metadata())))
                 .map(here -> "this id is another schema here, that of "
                         + here.version().subject() + "@" + here.version().version());
     }

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.gokafka.api.request.CompatibilityLevel;
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.cli.error.CliException;
@@ -21,12 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads all of another registry, by the routes that Confluent's, Redpanda's and Karapace's registries have in common. For one use. */
 public final class RegistryReader {
@@ -71,7 +75,7 @@ public final class RegistryReader {
                     + " in other contexts, as this registry has no contexts.");
         }
         if (withRules.get() > 0) {
-            notes.add("Left out: the rule sets and the metadata of " + Amounts.plural(withRules.get(), "version")
+            notes.add("Left out: the rule sets of " + Amounts.plural(withRules.get(), "version")
                     + ". Serialisers that use this registry will not run those rules, nor encrypt fields.");
         }
         return new RegistryContent(versions, settings, notes, List.copyOf(unread));
@@ -113,7 +117,7 @@ public final class RegistryReader {
                 + "?deleted=true";
         Optional<Version> found = parsed(path, answer -> {
             JsonObject json = answer.getAsJsonObject();
-            if (json.get("ruleSet") instanceof JsonObject || json.get("metadata") instanceof JsonObject) {
+            if (json.get("ruleSet") instanceof JsonObject) {
                 withRules.incrementAndGet();
             }
             SchemaDefinition schema = new SchemaDefinition(
@@ -123,18 +127,41 @@ public final class RegistryReader {
                             ? references.asList().stream()
                                     .map(RegistryReader::reference)
                                     .toList()
-                            : List.of());
+                            : List.of(),
+                    metadata(object(json, "metadata")));
             return new Version(
                     listed.subject(),
                     listed.version(),
                     required(json, "id").getAsInt(),
                     shared.computeIfAbsent(schema, same -> same),
+                    field(json, "guid").map(guid -> UUID.fromString(guid.getAsString())),
                     listed.deleted());
         });
         if (found.isEmpty()) {
             unread.add(listed.subject() + "@" + listed.version());
         }
         return found;
+    }
+
+    private static SchemaMetadata metadata(JsonObject json) {
+        return new SchemaMetadata(
+                object(json, "properties").entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, each -> each.getValue().getAsString())),
+                object(json, "tags").entrySet().stream()
+                        .map(each -> new SchemaMetadata.Tagged(each.getKey(), texts(each.getValue())))
+                        .toList(),
+                texts(json.get("sensitive")));
+    }
+
+    private static JsonObject object(JsonObject json, String name) {
+        return json.get(name) instanceof JsonObject object ? object : new JsonObject();
+    }
+
+    private static List<String> texts(@Nullable JsonElement json) {
+        return json instanceof JsonArray array
+                ? array.asList().stream().map(JsonElement::getAsString).toList()
+                : List.of();
     }
 
     private static SchemaDefinition.Reference reference(JsonElement element) {
@@ -188,7 +215,7 @@ public final class RegistryReader {
         Optional<JsonElement> answer = http.find(path);
         try {
             return answer.map(read);
-        } catch (IllegalStateException | UnsupportedOperationException | NumberFormatException e) {
+        } catch (IllegalStateException | UnsupportedOperationException | IllegalArgumentException e) {
             throw http.notARegistry(path); // Gson's exceptions for a value of another kind
         }
     }

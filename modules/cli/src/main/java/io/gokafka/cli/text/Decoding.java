@@ -1,5 +1,6 @@
 package io.gokafka.cli.text;
 
+import io.gokafka.api.schema.SchemaKey;
 import java.util.Optional;
 
 /** What became of a key or a value that was to be decoded by its schema. */
@@ -18,6 +19,6 @@ public sealed interface Decoding {
      */
     record Json(int schemaId, String json, Optional<String> message) implements Decoding {}
 
-    /** The bytes have an id, and stay bytes. */
-    record Failed(int schemaId, String reason) implements Decoding {}
+    /** The bytes name a schema, and stay bytes. */
+    record Failed(SchemaKey schema, String reason) implements Decoding {}
 }

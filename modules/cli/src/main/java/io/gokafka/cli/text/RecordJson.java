@@ -15,16 +15,18 @@ import org.jspecify.annotations.Nullable;
 public final class RecordJson {
     private final JsonWriter json = new JsonWriter();
 
-    private final Function<byte @Nullable [], Decoding> decoder;
+    private final Function<Record, Decoding> keys;
+    private final Function<Record, Decoding> values;
 
     /** Decodes nothing. */
     public RecordJson() {
-        this(_ -> Decoding.PLAIN);
+        this(_ -> Decoding.PLAIN, _ -> Decoding.PLAIN);
     }
 
-    /** Writes what the decoder can decode as JSON values, each with its {@code keySchemaId} or {@code valueSchemaId}. */
-    public RecordJson(Function<byte @Nullable [], Decoding> decoder) {
-        this.decoder = decoder;
+    /** Writes what the decoders can decode as JSON values, each with its {@code keySchemaId} or {@code valueSchemaId}. */
+    public RecordJson(Function<Record, Decoding> keys, Function<Record, Decoding> values) {
+        this.keys = keys;
+        this.values = values;
     }
 
     /** Writes a record. */
@@ -35,8 +37,8 @@ public final class RecordJson {
                 .field("partition", partition.partition())
                 .field("offset", record.offset())
                 .field("timestamp", record.timestamp());
-        part("key", record.key());
-        part("value", record.value());
+        part("key", record.key(), keys.apply(record));
+        part("value", record.value(), values.apply(record));
         json.name("headers").array();
         for (Header header : record.headers()) {
             json.object().field("key", header.key());
@@ -46,8 +48,8 @@ public final class RecordJson {
         out.line(json.endArray().endObject().toString());
     }
 
-    private void part(String name, byte @Nullable [] bytes) {
-        switch (decoder.apply(bytes)) {
+    private void part(String name, byte @Nullable [] bytes, Decoding decoding) {
+        switch (decoding) {
             case Decoding.Plain() -> bytes(name, bytes);
             case Decoding.Json decoded -> {
                 json.name(name).raw(decoded.json()).field(name + "SchemaId", decoded.schemaId());

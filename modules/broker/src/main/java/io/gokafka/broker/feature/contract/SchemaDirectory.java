@@ -1,13 +1,15 @@
 package io.gokafka.broker.feature.contract;
 
 import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.schema.SchemaKey;
 import java.util.Optional;
 
 /**
- * Finds registered schemas by id, without a check of rights. The schema registry provides this. Other questions are requests, such as
+ * Finds registered schemas by id or GUID, without a check of rights. The schema registry provides this. Other questions are requests, such as
  * {@link io.gokafka.api.request.ListSubjects}.
  *
  * <p>An id never changes its meaning, so a caller may keep a schema and its dependencies. The versions of an id can change.
+ * All that is said of an id holds for a GUID too.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -17,7 +19,7 @@ public interface SchemaDirectory {
      *
      * @return empty when this broker does not know the id. The id may exist all the same: ask {@link #find}
      */
-    Optional<DescribeSchema.Result> known(int id);
+    Optional<DescribeSchema.Result> known(SchemaKey key);
 
     /**
      * As {@link #known} for an id that this broker knows; else as {@link #confirm}. When the leader does not answer, an earlier answer counts.
@@ -25,7 +27,7 @@ public interface SchemaDirectory {
      * @return empty only when the registry's leader has confirmed that the id does not exist
      * @throws io.gokafka.api.request.RequestException with a retriable code when there is no answer
      */
-    Optional<DescribeSchema.Result> find(int id) throws InterruptedException;
+    Optional<DescribeSchema.Result> find(SchemaKey key) throws InterruptedException;
 
     /**
      * Asks the registry's leader, so the versions have every change that was answered before the call. Waits for a round of messages, and
@@ -34,5 +36,5 @@ public interface SchemaDirectory {
      * @return empty when the id does not exist
      * @throws io.gokafka.api.request.RequestException with a retriable code when there is no answer
      */
-    Optional<DescribeSchema.Result> confirm(int id) throws InterruptedException;
+    Optional<DescribeSchema.Result> confirm(SchemaKey key) throws InterruptedException;
 }

@@ -4,17 +4,19 @@ import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.feature.contract.SchemaDirectory;
 import io.gokafka.broker.feature.schema.decision.Queries;
 import io.gokafka.broker.feature.schema.state.StoredSchema;
 import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Answers look-ups by id on any broker: from the broker's replica, or else from what the registry's leader has told the broker.
+ * Answers look-ups by id or GUID on any broker: from the broker's replica, or else from what the registry's leader has told the broker.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -32,7 +34,7 @@ final class KnownSchemas implements SchemaDirectory {
     private final HostedPartitions hosted;
     private final RegistryLeader leader;
     private final LongSupplier nanoTime;
-    private final BoundedCache<Integer, Told> told = new BoundedCache<>(CACHED_CHARACTERS);
+    private final BoundedCache<SchemaKey, Told> told = new BoundedCache<>(CACHED_CHARACTERS);
     private volatile long deletedAtNanos;
 
     KnownSchemas(HostedPartitions hosted, RegistryLeader leader, LongSupplier nanoTime) {
@@ -43,37 +45,40 @@ final class KnownSchemas implements SchemaDirectory {
     }
 
     @Override
-    public Optional<DescribeSchema.Result> known(int id) {
-        return replicated(id)
-                .or(() -> told.get(id)
+    public Optional<DescribeSchema.Result> known(SchemaKey key) {
+        return replicated(key)
+                .or(() -> told.get(key)
                         .filter(each -> isWithin(FRESH, each.atNanos()))
                         .map(Told::schema));
     }
 
     @Override
-    public Optional<DescribeSchema.Result> find(int id) throws InterruptedException {
-        Optional<DescribeSchema.Result> known = known(id);
-        return known.isPresent() ? known : confirmOrRecall(id, RequestContext.LOCAL);
+    public Optional<DescribeSchema.Result> find(SchemaKey key) throws InterruptedException {
+        Optional<DescribeSchema.Result> known = known(key);
+        return known.isPresent() ? known : confirmOrRecall(key, RequestContext.LOCAL);
     }
 
     @Override
-    public Optional<DescribeSchema.Result> confirm(int id) throws InterruptedException {
-        return confirm(id, RequestContext.LOCAL);
+    public Optional<DescribeSchema.Result> confirm(SchemaKey key) throws InterruptedException {
+        return confirm(key, RequestContext.LOCAL);
     }
 
     /** The answer to a request, if this broker can give it without waiting. */
     Optional<DescribeSchema.Result> answerAtOnce(DescribeSchema request) {
         return request.detail() == DescribeSchema.Detail.CONFIRMED_VERSIONS || isWithin(AFTER_DELETION, deletedAtNanos)
                 ? Optional.empty()
-                : known(request.id()).map(schema -> trimmed(schema, request));
+                : known(request.key()).map(schema -> trimmed(schema, request));
     }
 
     /** The leader's answer to a request. Blocks. */
     DescribeSchema.Result answer(DescribeSchema request, RequestContext context) throws InterruptedException {
         Optional<DescribeSchema.Result> found = request.detail() == DescribeSchema.Detail.CONFIRMED_VERSIONS
-                ? confirm(request.id(), context)
-                : confirmOrRecall(request.id(), context);
-        return trimmed(found.orElseThrow(() -> Queries.unknownId(request.id())), request);
+                ? confirm(request.key(), context)
+                : confirmOrRecall(request.key(), context);
+        if (found.isEmpty() && request.guid().isPresent()) { // a leader of an earlier version finds no GUID
+            leader.requireNow(FeatureLevel.STANDBY, "look-ups of schemas by GUID");
+        }
+        return trimmed(found.orElseThrow(() -> Queries.unknown(request.key())), request);
     }
 
     /** A client has deleted versions through this broker, and expects not to find them here. */
@@ -83,48 +88,48 @@ final class KnownSchemas implements SchemaDirectory {
     }
 
     /** An id never changes its meaning, so an old answer is better than none. */
-    private Optional<DescribeSchema.Result> confirmOrRecall(int id, RequestContext context)
+    private Optional<DescribeSchema.Result> confirmOrRecall(SchemaKey key, RequestContext context)
             throws InterruptedException {
         try {
-            return confirm(id, context);
+            return confirm(key, context);
         } catch (RequestException e) {
             DescribeSchema.Result recalled =
-                    replicated(id).or(() -> told.get(id).map(Told::schema)).orElseThrow(() -> e);
-            remember(recalled); // else each look-up would wait for the leader
+                    replicated(key).or(() -> told.get(key).map(Told::schema)).orElseThrow(() -> e);
+            remember(key, recalled); // else each look-up would wait for the leader
             return Optional.of(recalled);
         }
     }
 
-    private Optional<DescribeSchema.Result> confirm(int id, RequestContext context) throws InterruptedException {
+    private Optional<DescribeSchema.Result> confirm(SchemaKey key, RequestContext context) throws InterruptedException {
         try {
             DescribeSchema.Result schema = leader.apply(
-                    new DescribeSchema(id, DescribeSchema.Detail.CONFIRMED_VERSIONS),
+                    new DescribeSchema(key, DescribeSchema.Detail.CONFIRMED_VERSIONS),
                     context,
-                    registry -> registry.read(state -> Queries.schema(state, id)));
-            remember(schema);
+                    registry -> registry.read(state -> Queries.schema(state, key)));
+            remember(key, schema);
             return Optional.of(schema);
         } catch (RequestException e) {
             if (e.code() != ErrorCode.UNKNOWN_SCHEMA) {
                 throw e;
             }
-            told.remove(id);
+            told.remove(key);
             return Optional.empty();
         }
     }
 
     /** Beside a replica, an entry would outlive the id's deletion. */
-    private void remember(DescribeSchema.Result schema) {
+    private void remember(SchemaKey key, DescribeSchema.Result schema) {
         if (RegistryPartition.in(hosted).isEmpty()) {
             long weight = SchemaParser.characters(schema.schema(), schema.dependencies())
                     + schema.versions().stream()
                             .mapToLong(each -> StoredSchema.bytesOf(each.subject()))
                             .sum();
-            told.put(schema.id(), new Told(schema, nanoTime.getAsLong()), weight);
+            told.put(key, new Told(schema, nanoTime.getAsLong()), weight);
         }
     }
 
-    private Optional<DescribeSchema.Result> replicated(int id) {
-        return RegistryPartition.in(hosted).flatMap(replica -> replica.known(id));
+    private Optional<DescribeSchema.Result> replicated(SchemaKey key) {
+        return RegistryPartition.in(hosted).flatMap(replica -> replica.known(key));
     }
 
     private boolean isWithin(Duration time, long sinceNanos) {
@@ -132,8 +137,6 @@ final class KnownSchemas implements SchemaDirectory {
     }
 
     private static DescribeSchema.Result trimmed(DescribeSchema.Result schema, DescribeSchema request) {
-        return request.detail() == DescribeSchema.Detail.SCHEMA
-                ? new DescribeSchema.Result(schema.id(), schema.schema(), schema.dependencies(), List.of())
-                : schema;
+        return request.detail() == DescribeSchema.Detail.SCHEMA ? schema.withVersions(List.of()) : schema;
     }
 }

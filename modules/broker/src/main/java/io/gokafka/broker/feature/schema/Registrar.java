@@ -9,22 +9,24 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaConflict;
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.broker.feature.schema.decision.Candidate;
 import io.gokafka.broker.feature.schema.decision.Capacity;
 import io.gokafka.broker.feature.schema.decision.Comparisons;
 import io.gokafka.broker.feature.schema.decision.Queries;
 import io.gokafka.broker.feature.schema.decision.Registration;
 import io.gokafka.broker.feature.schema.decision.Resolution;
 import io.gokafka.broker.feature.schema.decision.Subjects;
-import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.feature.schema.state.StoredSchema;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -53,9 +55,7 @@ record Registrar(
                     ErrorCode.INVALID_REQUEST,
                     "an id and a version are 1 or more, or 0 when the registry chooses them");
         }
-        Function<SchemasState, Resolution> resolve =
-                state -> Resolution.of(state, request.subject(), request.schema(), request.normalize());
-        SchemaParser.Parsed parsed = parser.parse(request.schema(), registry.read(resolve), client);
+        SchemaParser.Parsed parsed = parse(request, registry, client);
         Set<Comparisons.Key> passed = new HashSet<>();
         long deadline = deadline();
         while (true) {
@@ -70,29 +70,79 @@ record Registrar(
                             request.subject(), comparisons.level(), conflicts(parsed, comparisons, deadline, client));
                     comparisons.steps().forEach(step -> passed.add(step.key()));
                 }
+                case Registration.Outcome.Resolve(List<StoredSchema> schemas) ->
+                    parsed = resolve(parsed, schemas, deadline, client);
                 case Registration.Outcome.ParseAgain() -> {
                     checkTime(deadline);
-                    parsed = parser.parse(request.schema(), registry.read(resolve), client);
+                    parsed = parse(request, registry, client);
                     passed.clear();
                 }
             }
         }
     }
 
+    private SchemaParser.Parsed parse(RegisterSchema request, Registry registry, RequestContext client)
+            throws InterruptedException {
+        Resolution resolution =
+                registry.read(state -> Resolution.of(state, request.subject(), request.schema(), request.normalize()));
+        return parser.parse(request.schema(), resolution, Sender.of(request, resolution), client);
+    }
+
+    /** Tells the candidate which of some schemas have its resolved identity. The parser keeps the identities, so a second try gets further. */
+    private SchemaParser.Parsed resolve(
+            SchemaParser.Parsed parsed, List<StoredSchema> schemas, long deadline, RequestContext client) {
+        Candidate candidate = parsed.candidate();
+        Map<Integer, Boolean> equivalence = new HashMap<>();
+        for (StoredSchema schema : schemas) {
+            checkTime(deadline);
+            equivalence.put(
+                    schema.id(),
+                    parser.resolvedIdentity(schema, candidate.resolution().normalize(), client)
+                            .equals(candidate.resolvedIdentity()));
+        }
+        return new SchemaParser.Parsed(candidate.with(equivalence), parsed.schema());
+    }
+
+    private SchemaParser.Parsed resolveIn(
+            String subject,
+            boolean includeDeleted,
+            SchemaParser.Parsed parsed,
+            Registry registry,
+            RequestContext client)
+            throws InterruptedException {
+        return parsed.candidate().resolvedIdentity().isEmpty()
+                ? parsed
+                : resolve(
+                        parsed,
+                        registry.read(state -> Queries.unresolved(state, subject, parsed.candidate(), includeDeleted)),
+                        deadline(),
+                        client);
+    }
+
     FindSchemaVersion.Result find(FindSchemaVersion request, Registry registry, RequestContext client)
             throws InterruptedException {
-        SchemaParser.Parsed parsed =
-                parser.parse(request.schema(), registry.read(state -> Queries.resolve(state, request)), client);
-        try {
-            return registry.read(state -> Queries.find(state, request, parsed.candidate()));
-        } catch (RequestException e) {
-            if (e.code() != ErrorCode.UNKNOWN_SCHEMA
-                    || !request.includeDeleted()
-                    || !request.schema().type().equals(SchemaDefinition.PROTOBUF)) {
-                throw e;
+        Resolution resolution = registry.read(state -> Queries.resolve(state, request));
+        SchemaParser.Parsed parsed = parser.parse(request.schema(), resolution, Sender.of(request.normalize()), client);
+        Optional<FindSchemaVersion.Result> found =
+                registry.read(state -> Queries.find(state, request, parsed.candidate()));
+        if (found.isEmpty()) {
+            Candidate resolved = resolveIn(request.subject(), request.includeDeleted(), parsed, registry, client)
+                    .candidate();
+            if (resolved.equivalence().containsValue(true)) {
+                found = registry.read(state -> Queries.find(state, request, resolved));
             }
-            return findInAnyOrder(request.subject(), parsed, registry, client).orElseThrow(() -> e);
         }
+        if (found.isEmpty()
+                && request.includeDeleted()
+                && request.schema().type().equals(SchemaDefinition.PROTOBUF)) {
+            found = findInAnyOrder(request.subject(), parsed, registry, client);
+        }
+        if (found.isEmpty()) {
+            parsed.candidate().checkValid();
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_SCHEMA, "no version of " + Subjects.text(request.subject()) + " has this schema");
+        }
+        return found.get();
     }
 
     /**
@@ -119,7 +169,12 @@ record Registrar(
         Subjects.checkName(request.subject());
         Resolution resolution =
                 registry.read(state -> Resolution.of(state, request.subject(), request.schema(), request.normalize()));
-        SchemaParser.Parsed parsed = parser.parse(request.schema(), resolution, client);
+        SchemaParser.Parsed parsed = resolveIn(
+                request.subject(),
+                false,
+                parser.parse(request.schema(), resolution, Sender.of(request.normalize()), client),
+                registry,
+                client);
         Comparisons comparisons = registry.read(state -> Comparisons.forCheck(state, request, parsed.candidate()));
         return new CheckSchema.Result(comparisons.level(), conflicts(parsed, comparisons, deadline(), client));
     }

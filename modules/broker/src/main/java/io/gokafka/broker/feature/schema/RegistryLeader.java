@@ -81,6 +81,21 @@ final class RegistryLeader {
         }
     }
 
+    /**
+     * Refuses what a leader of an earlier version would drop in silence.
+     *
+     * @param what in the plural
+     */
+    void require(FeatureLevel level, String what) throws InterruptedException {
+        metadata.await(image -> image.level().includes(level), LEVEL_WAIT);
+        requireNow(level, what);
+    }
+
+    /** As {@link #require}, without waiting for a level that is about to be raised. */
+    void requireNow(FeatureLevel level, String what) {
+        metadata.image().level().require(level, what);
+    }
+
     private <R extends Response> R attempt(Request<R> request, boolean mayPassOn, Action<R> action)
             throws InterruptedException {
         Optional<ClusterImage.Topic> topic = metadata.image().topic(SchemasState.TOPIC);
@@ -139,7 +154,7 @@ final class RegistryLeader {
                 return List.of();
             });
             var _ = RegistryPartition.await(confirmed, ErrorCode.TIMEOUT);
-            return query.apply(new SchemasState());
+            return query.apply(new SchemasState(() -> metadata.image().level()));
         }
 
         @Override

@@ -5,16 +5,18 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.api.storage.ReplicaStore;
-import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.hosting.InternalTopic;
+import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplayLog;
 import io.gokafka.broker.state.StateMachine;
 import io.gokafka.broker.topic.TopicConfig;
@@ -26,6 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * This broker's replica of {@code __schemas}, with the state machine that replays it.
@@ -40,12 +43,13 @@ final class RegistryPartition implements HostedPartition, Registry {
 
     private final TopicPartition name;
     private final Replica replica;
-    private final SchemasState state = new SchemasState();
+    private final SchemasState state;
     private final StateMachine<SchemasState> machine;
     private final PartitionReader reader;
     private volatile SchemaUsage.Figures figures = new SchemaUsage.Figures(0, 0, 0, 0);
 
-    private RegistryPartition(TopicPartition name, Replica replica) {
+    private RegistryPartition(TopicPartition name, Replica replica, Supplier<FeatureLevel> level) {
+        this.state = new SchemasState(level);
         this.name = name;
         this.replica = replica;
         this.machine =
@@ -57,11 +61,17 @@ final class RegistryPartition implements HostedPartition, Registry {
         replica.addListener(machine);
     }
 
-    /** Opens the store and restores the state from its snapshot. Blocks. Leaves the store closed when it throws. */
-    static RegistryPartition open(TopicPartition name, LogId id, Storage storage, LogConfig config) {
-        ReplicaStore store = storage.open(id, config);
+    /** Opens partitions whose records keep to the cluster's feature level. */
+    static InternalTopic.Opener opener(ClusterMetadata metadata) {
+        return (name, id, storage, config) ->
+                open(name, id, storage.open(id, config), () -> metadata.image().level());
+    }
+
+    /** Restores the state from its snapshot. Blocks. Leaves the store closed when it throws. */
+    private static RegistryPartition open(
+            TopicPartition name, LogId id, ReplicaStore store, Supplier<FeatureLevel> level) {
         try {
-            return new RegistryPartition(name, Replica.create(id, store));
+            return new RegistryPartition(name, Replica.create(id, store), level);
         } catch (RuntimeException e) {
             store.close(); // so that a damaged store can be set aside
             throw e;
@@ -76,8 +86,8 @@ final class RegistryPartition implements HostedPartition, Registry {
     }
 
     /** A schema as far as this replica has replayed the log. Never waits. */
-    Optional<DescribeSchema.Result> known(int id) {
-        return state.published(id);
+    Optional<DescribeSchema.Result> known(SchemaKey key) {
+        return state.published(key);
     }
 
     SchemaUsage.Figures figures() {

@@ -79,7 +79,11 @@ public final class SchemaFeature implements BrokerFeature {
             KnownSchemas known = new KnownSchemas(kernel.hosted(), leader, System::nanoTime);
 
             context.addInternalTopic(new InternalTopic(
-                    SchemasState.TOPIC, RegistryLeader.PURPOSE, 1, FeatureLevel.SCHEMAS, RegistryPartition::open));
+                    SchemasState.TOPIC,
+                    RegistryLeader.PURPOSE,
+                    1,
+                    FeatureLevel.SCHEMAS,
+                    RegistryPartition.opener(kernel.metadata())));
             new SchemaHandlers(context.requests(), leader, registrar, known).addAll();
             context.provide(SchemaDirectory.class, known);
             context.provide(SchemaUsage.class, new Usage(kernel.hosted(), capacity.maxBytes()));
@@ -93,6 +97,11 @@ public final class SchemaFeature implements BrokerFeature {
         @Override
         public String serialized(DescribeSchema.Result schema, RequestContext client) {
             return installedParser().serialized(schema, client);
+        }
+
+        @Override
+        public String portable(DescribeSchema.Result schema, RequestContext client) {
+            return installedParser().portable(schema, client);
         }
 
         private SchemaParser installedParser() {

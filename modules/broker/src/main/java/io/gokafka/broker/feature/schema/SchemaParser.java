@@ -7,10 +7,11 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaConflict;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaDependency;
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.schema.ParsedSchema;
-import io.gokafka.api.schema.ReferencedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.api.security.CpuThreads;
 import io.gokafka.broker.feature.schema.decision.Candidate;
@@ -21,6 +22,9 @@ import io.gokafka.broker.feature.schema.state.StoredSchema;
 import io.gokafka.broker.text.Printable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
@@ -36,8 +40,18 @@ final class SchemaParser {
     /** Counted in characters of text. A parsed schema takes about ten times as much. */
     private static final int CACHED_CHARACTERS = 2 << 20;
 
+    private static final int CACHED_RESULT_BYTES = 16 << 20;
+    private static final int MAX_METADATA_BYTES = 1 << 20;
+
     private final SchemaFormats formats;
     private final BoundedCache<Stored, ParsedSchema> byId = new BoundedCache<>(CACHED_CHARACTERS);
+
+    private final BoundedCache<Resolved, Optional<String>> resolvedIdentities = new BoundedCache<>(CACHED_RESULT_BYTES);
+
+    /** Empty for a text that needs no change. */
+    private final BoundedCache<SchemaKey, Optional<String>> portableTexts = new BoundedCache<>(CACHED_RESULT_BYTES);
+
+    private record Resolved(int id, UUID guid, boolean normalize) {}
 
     /** With the text, because an unclean election of the registry's leader can lose an id. */
     private record Stored(int id, SchemaDefinition schema) {}
@@ -50,19 +64,47 @@ final class SchemaParser {
     }
 
     /** Parses a schema that a client has sent. */
-    Parsed parse(SchemaDefinition sent, Resolution resolution, RequestContext client) {
+    Parsed parse(SchemaDefinition sent, Resolution resolution, Sender sender, RequestContext client) {
         return compute(client, () -> {
-            ParsedSchema exact = parse(sent, resolution.dependencies());
-            ParsedSchema normalized = exact.normalized();
-            ParsedSchema schema = resolution.normalize() ? normalized : exact;
-            checkStorable(schema.text());
-            SchemaDefinition stored = new SchemaDefinition(sent.type(), schema.text(), resolution.references());
-            return new Parsed(
-                    Candidate.of(
+            checkStorable(sent.metadata());
+            try {
+                ParsedSchema valid = sent.parse(formats, resolution.dependencies());
+                return toCandidate(sent, valid, Optional.empty(), resolution, sender);
+            } catch (SchemaException.InvalidSchema flaw) {
+                String message = Printable.message(String.valueOf(flaw.getMessage()));
+                try {
+                    return toCandidate(
+                            sent,
+                            sent.parseRegistered(formats, resolution.dependencies()),
+                            Optional.of(message),
                             resolution,
-                            new SchemaContent(stored, schema.identity(), normalized.identity(), resolution.ids())),
-                    schema);
+                            sender);
+                } catch (SchemaException _) {
+                    throw flaw;
+                }
+            }
         });
+    }
+
+    private static Parsed toCandidate(
+            SchemaDefinition sent, ParsedSchema read, Optional<String> flaw, Resolution resolution, Sender sender) {
+        ParsedSchema exact = sender == Sender.PLAIN ? read.asDeclared() : read;
+        ParsedSchema normalized = sender == Sender.NORMALIZING ? read.normalizedByClient() : exact.normalized();
+        ParsedSchema schema = resolution.normalize() && sender != Sender.EXACT_COPY ? normalized : exact;
+        checkStorable(schema.text());
+        SchemaDefinition stored =
+                new SchemaDefinition(sent.type(), schema.text(), resolution.references(), sent.metadata());
+        SchemaContent content = new SchemaContent(stored, schema.identity(), normalized.identity(), resolution.ids());
+        return new Parsed(new Candidate(resolution, content, flaw, schema.resolvedIdentity(), Map.of()), schema);
+    }
+
+    private static void checkStorable(SchemaMetadata metadata) {
+        long bytes = StoredSchema.bytesOf(metadata);
+        if (bytes > MAX_METADATA_BYTES) {
+            throw invalid("the schema's metadata counts " + bytes + " bytes, and at most " + MAX_METADATA_BYTES
+                    + " are allowed: use fewer or shorter properties and tags");
+        }
+        metadata.texts().forEach(SchemaParser::checkStorable);
     }
 
     /** The printed text can be longer than the text that was sent, and it must parse again. */
@@ -108,6 +150,49 @@ final class SchemaParser {
                         .unorderedIdentity());
     }
 
+    /** The resolved identity that a stored text would have if a client sent it. Empty also for a text that no longer parses. */
+    Optional<String> resolvedIdentity(StoredSchema stored, boolean normalize, RequestContext client) {
+        Resolved key = new Resolved(stored.id(), stored.guid(), normalize);
+        return resolvedIdentities.get(key).orElseGet(() -> {
+            Optional<String> identity = compute(client, () -> {
+                try {
+                    ParsedSchema schema = parsed(stored.id(), stored.definition(), stored.dependencies())
+                            .asDeclared();
+                    return (normalize ? schema.normalized() : schema).resolvedIdentity();
+                } catch (SchemaException _) {
+                    return Optional.empty();
+                }
+            });
+            resolvedIdentities.put(key, identity, identity.map(String::length).orElse(0));
+            return identity;
+        });
+    }
+
+    /** See {@link io.gokafka.api.schema.SchemaFormat#portableText}. A broker without the format returns the stored text. */
+    String portable(DescribeSchema.Result stored, RequestContext client) {
+        String text = stored.schema().text();
+        SchemaKey key = new SchemaKey(stored.id(), stored.guid());
+        return portableTexts
+                .get(key)
+                .orElseGet(() -> {
+                    Optional<String> changed = compute(client, () -> {
+                        try {
+                            return Optional.of(
+                                            formats.get(stored.schema().type()).portableText(text))
+                                    .filter(portable -> !portable.equals(text));
+                        } catch (SchemaException.UnknownFormat _) {
+                            return Optional.empty();
+                        }
+                    });
+                    if (stored.guid().isPresent()) { // an unclean election can lose an id
+                        portableTexts.put(
+                                key, changed, changed.map(String::length).orElse(0));
+                    }
+                    return changed;
+                })
+                .orElse(text);
+    }
+
     /** The text for {@code format=serialized}. */
     String serialized(DescribeSchema.Result stored, RequestContext client) {
         return compute(
@@ -125,7 +210,7 @@ final class SchemaParser {
     private ParsedSchema parsed(int id, SchemaDefinition schema, List<SchemaDependency> dependencies) {
         Stored key = new Stored(id, schema);
         return byId.get(key).orElseGet(() -> {
-            ParsedSchema parsed = parse(schema, dependencies);
+            ParsedSchema parsed = schema.parseRegistered(formats, dependencies);
             byId.put(key, parsed, characters(schema, dependencies));
             return parsed;
         });
@@ -134,19 +219,10 @@ final class SchemaParser {
     /** The length of a schema with its dependencies. */
     static long characters(SchemaDefinition schema, List<SchemaDependency> dependencies) {
         return schema.text().length()
+                + StoredSchema.bytesOf(schema.metadata())
                 + dependencies.stream()
                         .mapToLong(each -> each.schema().text().length())
                         .sum();
-    }
-
-    private ParsedSchema parse(SchemaDefinition schema, List<SchemaDependency> dependencies) {
-        return formats.get(schema.type())
-                .parse(
-                        schema.text(),
-                        dependencies.stream()
-                                .map(each -> new ReferencedSchema(
-                                        each.reference().name(), each.schema().text()))
-                                .toList());
     }
 
     private static <T> T compute(RequestContext client, Supplier<T> work) {

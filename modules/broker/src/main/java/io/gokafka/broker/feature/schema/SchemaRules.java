@@ -104,10 +104,10 @@ final class SchemaRules {
 
     /** An id may be read by who may read one of its subjects. The broker's own view may lack that subject, so the leader decides a refusal. */
     private static CompletableFuture<DescribeSchema.Result> describe(DescribeSchema request, Asker who) {
-        DescribeSchema confirmed = new DescribeSchema(request.id(), DescribeSchema.Detail.CONFIRMED_VERSIONS);
+        DescribeSchema confirmed = new DescribeSchema(request.key(), DescribeSchema.Detail.CONFIRMED_VERSIONS);
         CompletableFuture<DescribeSchema.Result> answer = request.equals(confirmed)
                 ? who.ask(confirmed)
-                : who.ask(new DescribeSchema(request.id(), DescribeSchema.Detail.KNOWN_VERSIONS))
+                : who.ask(new DescribeSchema(request.key(), DescribeSchema.Detail.KNOWN_VERSIONS))
                         .thenCompose(known -> readable(known, who).isPresent()
                                 ? CompletableFuture.completedFuture(known)
                                 : who.ask(confirmed));
@@ -118,13 +118,13 @@ final class SchemaRules {
                                     Right.subject(
                                             Operation.READ,
                                             found.versions().getFirst().subject()),
-                                    "the user may read no subject that has schema " + request.id()
+                                    "the user may read no subject that has schema " + found.id()
                                             + "; an administrator gives the right by 'gokafka acls allow --subject NAME --read'"));
             who.needs(Right.subject(Operation.READ, subject));
             List<SchemaVersion> versions = request.detail() == DescribeSchema.Detail.SCHEMA
                     ? List.of()
                     : only(found.versions(), Operation.READ, who);
-            return new DescribeSchema.Result(found.id(), found.schema(), found.dependencies(), versions);
+            return found.withVersions(versions);
         });
     }
 

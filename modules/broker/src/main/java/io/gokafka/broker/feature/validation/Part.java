@@ -1,18 +1,24 @@
 package io.gokafka.broker.feature.validation;
 
 import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.schema.FramedBytes;
 import io.gokafka.broker.topic.SchemaDemands;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** The key or the value of a record. */
 enum Part {
-    KEY("key"),
-    VALUE("value");
+    KEY("key", FramedBytes.KEY_HEADER),
+    VALUE("value", FramedBytes.VALUE_HEADER);
 
     private final String word;
 
-    Part(String word) {
+    @SuppressWarnings("ImmutableEnumChecker") // never changed
+    private final byte[] header;
+
+    Part(String word, String header) {
+        this.header = header.getBytes(StandardCharsets.UTF_8);
         this.word = word;
     }
 
@@ -22,6 +28,11 @@ enum Part {
 
     @Nullable ByteBuffer of(RawRecord record) {
         return this == KEY ? record.key() : record.value();
+    }
+
+    /** The header that names this part's schema. */
+    @Nullable ByteBuffer headerOf(RawRecord record) {
+        return record.lastHeader(header);
     }
 
     SchemaDemands.Demand of(SchemaDemands demands) {

@@ -78,7 +78,7 @@ final class RecordNames {
         message.forEach(index -> Varint.writeLong(indexes, index));
         try {
             return schema.schema()
-                    .parse(formats, schema.dependencies())
+                    .parseRegistered(formats, schema.dependencies())
                     .messageName(Arrays.copyOf(indexes.array(), indexes.position()));
         } catch (SchemaException.InvalidData e) {
             return Optional.empty();

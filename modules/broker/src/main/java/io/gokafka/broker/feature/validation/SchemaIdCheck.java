@@ -7,6 +7,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.feature.contract.SchemaDirectory;
 import io.gokafka.broker.feature.validation.UsedSchemas.Use;
 import io.gokafka.broker.partition.SchemaCheck;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Accepts a key or a value whose schema id is a version of the subject that the topic's strategy names. What this broker knows is enough to
+ * Accepts a key or a value whose schema id or GUID is a version of the subject that the topic's strategy names. What this broker knows is enough to
  * accept a record. Only an answer of the registry's leader can refuse an id.
  *
  * <p>Threading: safe for use by several threads.
@@ -49,7 +50,7 @@ final class SchemaIdCheck implements SchemaCheck {
     }
 
     private interface LookUp {
-        Optional<DescribeSchema.Result> of(int id) throws InterruptedException;
+        Optional<DescribeSchema.Result> of(SchemaKey key) throws InterruptedException;
     }
 
     /** The check of one batch. */
@@ -70,28 +71,29 @@ final class SchemaIdCheck implements SchemaCheck {
         void checkAll() {
             Set<Use> uses = used.all();
             for (Use use : uses) {
-                if (use.id() == UsedSchemas.NO_ID) {
+                if (use.schema().equals(UsedSchemas.NO_ID)) {
                     throw refusal(
                             use,
-                            "it does not begin with a zero byte and a schema id. Write it with a serialiser of the"
+                            "it does not begin with a zero byte and a schema id, and no header names its schema."
+                                    + " Write it with a serialiser of the"
                                     + " schema registry, or with 'gokafka produce --"
                                     + use.part().word() + "-schema'");
                 }
             }
-            Set<Integer> protobufIds = idsWhoseMessageCounts(uses);
-            if (!protobufIds.isEmpty()) {
-                used = new UsedSchemas(used.batch(), used.parts(), protobufIds);
+            Set<SchemaKey> protobufKeys = schemasWhoseMessageCounts(uses);
+            if (!protobufKeys.isEmpty()) {
+                used = new UsedSchemas(used.batch(), used.parts(), protobufKeys);
                 uses = used.all();
             }
             uses.forEach(this::checkSubject);
         }
 
-        private Set<Integer> idsWhoseMessageCounts(Set<Use> uses) {
-            Set<Integer> ids = new HashSet<>();
+        private Set<SchemaKey> schemasWhoseMessageCounts(Set<Use> uses) {
+            Set<SchemaKey> ids = new HashSet<>();
             for (Use use : uses) {
                 if (strategy(use) != Strategy.TOPIC_NAME
                         && schema(use).schema().type().equals(SchemaDefinition.PROTOBUF)) {
-                    ids.add(use.id());
+                    ids.add(use.schema());
                 }
             }
             return ids;
@@ -108,7 +110,7 @@ final class SchemaIdCheck implements SchemaCheck {
             }
             throw refusal(
                     use,
-                    "schema id " + use.id() + " is no version of subject '" + Printable.text(subject) + "' ("
+                    "schema " + use.schema() + " is no version of subject '" + Printable.text(subject) + "' ("
                             + strategy(use).text() + "), or that version is deleted. Register the schema under that"
                             + " subject, or give the producer and the topic the same subject name strategy");
         }
@@ -131,12 +133,12 @@ final class SchemaIdCheck implements SchemaCheck {
                     .orElseThrow(() -> refusal(
                             use,
                             strategy(use).text() + " needs the name of an Avro record, a Protobuf message or a JSON"
-                                    + " Schema's title, and schema id " + use.id()
+                                    + " Schema's title, and schema " + use.schema()
                                     + " has no such name for the record"));
         }
 
         private DescribeSchema.Result schema(Use use) {
-            return registry.known(use.id()).orElseGet(() -> ask(use, registry::find));
+            return registry.known(use.schema()).orElseGet(() -> ask(use, registry::find));
         }
 
         private DescribeSchema.Result ask(Use use, LookUp lookUp) {
@@ -145,7 +147,7 @@ final class SchemaIdCheck implements SchemaCheck {
             }
             Optional<DescribeSchema.Result> answer;
             try {
-                answer = lookUp.of(use.id());
+                answer = lookUp.of(use.schema());
             } catch (RequestException e) {
                 throw noAnswer(String.valueOf(e.getMessage()));
             } catch (InterruptedException e) {
@@ -155,7 +157,7 @@ final class SchemaIdCheck implements SchemaCheck {
             return answer.orElseThrow(
                     () -> refusal(
                             use,
-                            "this cluster's registry has no schema id " + use.id()
+                            "this cluster's registry has no schema " + use.schema()
                                     + ". Point the producer's schema.registry.url at this cluster, or run 'gokafka schemas import'"));
         }
 

@@ -7,8 +7,9 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.Varint;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.schema.FramedBytes;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.api.schema.SchemaLimits;
-import io.gokafka.api.schema.WireFormat;
 import io.gokafka.broker.partition.Unfolding;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * {@code INVALID_RECORD} when the records cannot be read.
  *
  * @param parts the parts that are read
- * @param protobufIds the ids whose message indexes are read too
+ * @param protobufKeys the schemas whose message indexes are read too
  */
-record UsedSchemas(RecordBatch batch, List<Part> parts, Set<Integer> protobufIds) {
+record UsedSchemas(RecordBatch batch, List<Part> parts, Set<SchemaKey> protobufKeys) {
     /** The registry's ids begin with 1. */
-    static final int NO_ID = 0;
+    static final SchemaKey NO_ID = SchemaKey.of(0);
 
     /** Bounds the memory, and the questions to the registry. */
     static final int MOST = 1000;
@@ -38,10 +39,10 @@ record UsedSchemas(RecordBatch batch, List<Part> parts, Set<Integer> protobufIds
     /**
      * What a key or a value says about its schema.
      *
-     * @param id {@link #NO_ID} when the bytes are not in the wire format
+     * @param schema {@link #NO_ID} when neither the bytes nor a header name a schema
      * @param message the path to a Protobuf message; empty for the first message, and when the path was not read
      */
-    record Use(Part part, int id, List<Integer> message) {}
+    record Use(Part part, SchemaKey schema, List<Integer> message) {}
 
     /** The different uses, in the order of the records. */
     Set<Use> all() {
@@ -81,9 +82,12 @@ record UsedSchemas(RecordBatch batch, List<Part> parts, Set<Integer> protobufIds
         if (bytes == null) {
             return null;
         }
-        int id = WireFormat.schemaId(bytes).orElse(NO_ID);
-        boolean hasIndexes = !protobufIds.isEmpty() && protobufIds.contains(id);
-        return new Use(part, id, hasIndexes ? indexes(bytes.position(WireFormat.HEADER_LENGTH)) : List.of());
+        FramedBytes framed = FramedBytes.of(bytes, part.headerOf(record)).orElse(null);
+        if (framed == null) {
+            return new Use(part, NO_ID, List.of());
+        }
+        boolean hasIndexes = !protobufKeys.isEmpty() && protobufKeys.contains(framed.schema());
+        return new Use(part, framed.schema(), hasIndexes ? indexes(framed.afterSchema()) : List.of());
     }
 
     private static List<Integer> indexes(ByteBuffer payload) {

@@ -29,6 +29,7 @@ import io.gokafka.broker.feature.schema.decision.Queries;
 import io.gokafka.broker.feature.schema.decision.SettingsDecisions;
 import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -45,7 +46,8 @@ import java.util.stream.Stream;
 final class MemoryRegistry implements Registry, Requests {
     private final SchemaParser parser = new SchemaParser(SchemaFormats.onClassPath());
     private final Deque<Runnable> beforeDecisions = new ArrayDeque<>();
-    SchemasState state = new SchemasState();
+    FeatureLevel level = FeatureLevel.NEWEST;
+    SchemasState state = new SchemasState(() -> level);
     Capacity capacity = new Capacity(1 << 30);
     int recoveries;
     LongSupplier nanoTime = () -> 0;
@@ -90,6 +92,9 @@ final class MemoryRegistry implements Registry, Requests {
             beforeDecisions.addAll(actions.subList(1, actions.size()));
         }
         Decision<T> decision = operation.apply(state);
+        if (!decision.records().stream().allMatch(each -> level.includes(each.needs()))) {
+            throw new AssertionError("a record needs a higher level than " + level);
+        }
         decision.records().forEach(each -> state.replay(new Record(0, 0, each.key(), each.value(), List.of())));
         if (takesSnapshots) {
             SchemaUsage.Figures replayed = state.figures();
@@ -112,7 +117,7 @@ final class MemoryRegistry implements Registry, Requests {
                         case RegisterSchema r -> registrar.register(r, this, RequestContext.LOCAL);
                         case FindSchemaVersion r -> registrar.find(r, this, RequestContext.LOCAL);
                         case CheckSchema r -> registrar.check(r, this, RequestContext.LOCAL);
-                        case DescribeSchema r -> Queries.schema(state, r.id());
+                        case DescribeSchema r -> Queries.schema(state, r.key());
                         case DescribeSchemaVersion r -> Queries.version(state, r);
                         case ListSubjects r -> Queries.subjects(state, r);
                         case ListSchemas r -> Queries.schemas(state, r);

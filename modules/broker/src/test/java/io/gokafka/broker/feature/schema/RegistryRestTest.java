@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +35,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** The REST API of whole brokers in this process. */
 final class RegistryRestTest {
     private static final String VERSIONS = "/subjects/a%2Fb/versions";
+
+    /** Records carry GUIDs, so the GUID of a text must not change between releases. */
+    private static final String GUID_OF_INT = "708d60be-85f3-80ca-9a84-e7a76bc716fb";
+
+    private static final String GUID = "'guid':'" + GUID_OF_INT + "'";
 
     @TempDir
     private Path folder;
@@ -62,7 +68,7 @@ final class RegistryRestTest {
 
         for (RunningBroker broker : List.of(second, first)) {
             assertEquals(
-                    "200 {'id':1}",
+                    "200 {'id':1," + GUID + "}",
                     call(
                             broker,
                             "POST " + VERSIONS + "?normalize=False",
@@ -79,7 +85,7 @@ final class RegistryRestTest {
         assertEquals("200 1", call(second, "DELETE " + VERSIONS + "/latest", ""));
         assertEquals("200 []", call(first, "GET /subjects", ""));
         assertEquals("200 ['a/b']", call(first, "GET /subjects?deletedOnly=true&subjectPrefix=:*:", ""));
-        assertEquals("200 {'schema':'\\'int\\''}", call(second, "GET /schemas/ids/1", ""));
+        assertEquals("200 {" + GUID + ",'schema':'\\'int\\''}", call(second, "GET /schemas/ids/1", ""));
         assertEquals("200 [1]", call(second, "DELETE /subjects/a%2Fb?permanent=true", ""));
         assertError(40403, call(second, "GET /schemas/ids/1", ""));
 
@@ -89,13 +95,19 @@ final class RegistryRestTest {
     }
 
     private static void assertReads(RunningBroker broker) {
-        String version = "{'subject':'a/b','version':1,'id':1,'schema':'\\'int\\''}";
-        assertEquals("200 {'schema':'\\'int\\''}", call(broker, "GET //schemas/ids/1?subject=x&format=serialized", ""));
+        String version = "{'subject':'a/b','version':1,'id':1," + GUID + ",'schema':'\\'int\\''}";
+        assertEquals(
+                "200 {" + GUID + ",'schema':'\\'int\\''}",
+                call(broker, "GET //schemas/ids/1?subject=x&format=serialized", ""));
         assertEquals("200 'int'", call(broker, "GET /schemas/ids/1/schema", ""));
         assertEquals(
                 "200 [{'subject':'a/b','version':1}]",
                 call(broker, "GET /schemas/ids/1/versions?offset=0&limit=-1", ""));
         assertEquals("200 ['a/b']", call(broker, "GET /schemas/ids/1/subjects", ""));
+        assertEquals(call(broker, "GET /schemas/ids/1", ""), call(broker, "GET /schemas/guids/" + GUID_OF_INT, ""));
+        assertEquals("200 [{'context':'.','id':1}]", call(broker, "GET /schemas/guids/" + GUID_OF_INT + "/ids", ""));
+        assertError(40403, call(broker, "GET /schemas/guids/" + new UUID(1, 2), ""));
+        assertError(40403, call(broker, "GET /schemas/guids/7", ""));
         assertEquals("200 [" + version + "]", call(broker, "GET /schemas?latestOnly=true", ""));
         assertEquals("200 []", call(broker, "GET /schemas?offset=1", ""));
         assertEquals("200 ['AVRO','JSON','PROTOBUF']", call(broker, "GET /schemas/types", ""));
@@ -162,14 +174,43 @@ final class RegistryRestTest {
     void aRestartKeepsSchemasAndTheCounterOfIds() {
         RunningBroker broker = start(0);
         call(broker, "POST /subjects/kept/versions", "{'schema':'\\'int\\''}");
-        assertEquals("200 {'id':2}", call(broker, "POST /subjects/gone/versions", "{'schema':'\\'long\\''}"));
+        assertTrue(call(broker, "POST /subjects/gone/versions", "{'schema':'\\'long\\''}")
+                .startsWith("200 {'id':2,"));
         call(broker, "DELETE /subjects/gone", "");
         call(broker, "DELETE /subjects/gone?permanent=true", "");
         broker.close();
 
         RunningBroker again = start(0);
         assertEquals("200 'int'", call(again, "GET /schemas/ids/1/schema", ""));
-        assertEquals("200 {'id':3}", call(again, "POST /subjects/new/versions", "{'schema':'\\'string\\''}"));
+        assertTrue(call(again, "POST /subjects/new/versions", "{'schema':'\\'string\\''}")
+                .startsWith("200 {'id':3,"));
+    }
+
+    @Test
+    void anImportKeepsItsGuidAndMetadataOnBothBrokersAndItsTextIsSpelledForJava() {
+        RunningBroker first = start(0);
+        RunningBroker second = start(1);
+        String guid = new UUID(1, 2).toString();
+        String fields = "'id':7,'guid':'" + guid + "','schemaType':'PROTOBUF','metadata':{'tags':{'M.a':['PII']},"
+                + "'properties':{'app':'2','owner':'ann'},'sensitive':['owner']},'schema':";
+        String shown = "{'subject':'s','version':1," + fields + "'package a.b;'}";
+        call(first, "PUT /mode/s", "{'mode':'IMPORT'}");
+
+        for (RunningBroker broker : List.of(second, first)) {
+            assertEquals(
+                    "200 {'id':7,'guid':'" + guid + "'}",
+                    call(broker, "POST /subjects/s/versions", "{" + fields + "'package a . b;'}"));
+            assertEquals("200 [" + shown + "]", call(broker, "GET /schemas", ""));
+            assertEquals("200 " + shown, call(broker, "GET /subjects/s/versions/1", ""));
+            assertEquals(
+                    "200 " + shown, call(broker, "GET /subjects/s/metadata?key=app&value=2&key=owner&value=ann", ""));
+            assertEquals("200 package a.b;", call(broker, "GET /schemas/ids/7/schema", ""));
+            assertError(40403, call(broker, "GET /subjects/s/metadata?key=app&value=2&key=owner&value=bob", ""));
+            assertError(40401, call(broker, "GET /subjects/t/metadata", ""));
+            assertError(
+                    42201,
+                    call(broker, "POST /subjects/s", "{'schema':'\\'int\\'','metadata':{'properties':{'a':[]}}}"));
+        }
     }
 
     private RunningBroker start(int number) {

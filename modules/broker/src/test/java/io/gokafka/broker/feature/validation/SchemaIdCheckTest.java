@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.record.Compression;
+import io.gokafka.api.record.Header;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.DescribeSchema;
@@ -15,18 +16,21 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.api.schema.WireFormat;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.contract.SchemaDirectory;
 import io.gokafka.broker.topic.SchemaDemands;
 import io.gokafka.broker.topic.SchemaDemands.Demand;
 import io.gokafka.broker.topic.SchemaDemands.Strategy;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class SchemaIdCheckTest {
@@ -44,23 +48,23 @@ final class SchemaIdCheckTest {
 
     private final SchemaDirectory registry = new SchemaDirectory() {
         @Override
-        public Optional<DescribeSchema.Result> known(int id) {
-            return Optional.ofNullable(local.get(id));
+        public Optional<DescribeSchema.Result> known(SchemaKey key) {
+            return Optional.ofNullable(local.get(id(key)));
         }
 
         @Override
-        public Optional<DescribeSchema.Result> find(int id) {
-            return known(id)
-                    .or(() -> Optional.ofNullable(toldLongAgo.get(id)).filter(_ -> !hasLeader))
-                    .or(() -> confirm(id));
+        public Optional<DescribeSchema.Result> find(SchemaKey key) {
+            return known(key)
+                    .or(() -> Optional.ofNullable(toldLongAgo.get(id(key))).filter(_ -> !hasLeader))
+                    .or(() -> confirm(key));
         }
 
         @Override
-        public Optional<DescribeSchema.Result> confirm(int id) {
+        public Optional<DescribeSchema.Result> confirm(SchemaKey key) {
             if (!hasLeader) {
                 throw new RequestException(ErrorCode.NO_LEADER, "no leader");
             }
-            return Optional.ofNullable(ofLeader.get(id));
+            return Optional.ofNullable(ofLeader.get(id(key)));
         }
     };
     private final SchemaIdCheck check = new SchemaIdCheck(registry, new RecordNames(SchemaFormats.onClassPath()));
@@ -152,6 +156,38 @@ final class SchemaIdCheckTest {
         byte[][] values = new byte[UsedSchemas.MOST + 1][];
         Arrays.setAll(values, i -> framed(i + 1));
         assertRefused(batch(values), "more than 1000 schemas");
+    }
+
+    @Test
+    void aHeaderMayNameTheSchemaAndTheMessage() {
+        SchemaDefinition events = new SchemaDefinition("PROTOBUF", "message Paid {} message Sent {}");
+        ofLeader.put(1, schema(1, ORDER, "orders-value", false));
+        ofLeader.put(2, schema(2, events, "Sent", false));
+
+        check(withHeader("__value_schema_id", 1));
+        assertRefused(withHeader("__key_schema_id", 1), "no header names its schema", 0);
+        assertRefused(withHeader("__value_schema_id", 2), "is no version of subject 'orders-value'", 0);
+        assertRefused(withHeader("__value_schema_id", 3), "has no schema GUID " + new UUID(0, 3), 0);
+        demands = values(Strategy.RECORD_NAME);
+        check(withHeader("__value_schema_id", 2, (byte) 2, (byte) 2));
+        assertRefused(withHeader("__value_schema_id", 2, (byte) 0), "is no version of subject 'Paid'", 0);
+    }
+
+    /** Here, a schema's GUID is its id. */
+    private static int id(SchemaKey key) {
+        return key.guid().map(guid -> (int) guid.getLeastSignificantBits()).orElse(key.id());
+    }
+
+    private static RecordBatch withHeader(String name, int id, byte... indexes) {
+        byte[] guid = ByteBuffer.allocate(17 + indexes.length)
+                .put((byte) 1)
+                .putLong(0)
+                .putLong(id)
+                .put(indexes)
+                .array();
+        RecordBatchBuilder builder = new RecordBatchBuilder(64);
+        builder.append(0, TEXT, TEXT, List.of(new Header("trace", null), new Header(name, guid)));
+        return builder.build();
     }
 
     private static SchemaDemands values(Strategy strategy) {

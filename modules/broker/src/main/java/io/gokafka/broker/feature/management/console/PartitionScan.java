@@ -174,8 +174,8 @@ final class PartitionScan {
     }
 
     private void search(Record record) {
-        RecordDecoder.Content key = decoder.content(record.key());
-        RecordDecoder.Content value = decoder.content(record.value());
+        RecordDecoder.Content key = decoder.key(record);
+        RecordDecoder.Content value = decoder.value(record);
         if (query.search().test(key::text, value::text, record.headers())) {
             found.add(RecordView.of(partition, record, key, value, query.search(), ANSWER_BYTES / query.limit()));
         }

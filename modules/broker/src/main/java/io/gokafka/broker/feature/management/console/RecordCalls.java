@@ -10,6 +10,7 @@ import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
+import io.gokafka.api.schema.FramedBytes;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.WireFormat;
 import io.gokafka.api.security.Operation;
@@ -79,6 +80,7 @@ final class RecordCalls {
                         .map(header -> new Header(
                                 header.exact("name").orElseThrow(() -> Fields.invalid("'name' is missing")),
                                 bytes(header, "value").orElse(null)))
+                        .filter(header -> !isReplaced(header, fields))
                         .toList()));
         return new Written(
                 partition,
@@ -93,11 +95,25 @@ final class RecordCalls {
                         .baseOffset());
     }
 
+    /** An encoded key or value begins with its schema's id. A header that names a schema would make readers take that id for data. */
+    private static boolean isReplaced(Header header, Fields fields) {
+        return switch (header.key()) {
+            case FramedBytes.KEY_HEADER -> schemaId(fields, "key").isPresent();
+            case FramedBytes.VALUE_HEADER -> schemaId(fields, "value").isPresent();
+            default -> false;
+        };
+    }
+
+    private static Optional<Integer> schemaId(Fields fields, String name) {
+        return fields.integer(name + "SchemaId", 1, Integer.MAX_VALUE)
+                .filter(_ -> fields.exact(name).isPresent());
+    }
+
     /** With a schema id, the text of the key or the value is JSON that the schema encodes. */
     private static Optional<byte[]> encoded(Call call, String name) {
         Fields fields = call.fields();
-        Optional<Integer> id = fields.integer(name + "SchemaId", 1, Integer.MAX_VALUE);
-        if (id.isEmpty() || fields.exact(name).isEmpty()) {
+        Optional<Integer> id = schemaId(fields, name);
+        if (id.isEmpty()) {
             return call.compute(() -> bytes(fields, name));
         }
         DescribeSchema.Result found = call.ask(new DescribeSchema(id.get()));

@@ -5,16 +5,19 @@ import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.api.schema.FramedBytes;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.SchemaException;
-import io.gokafka.api.schema.WireFormat;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.search.RecordSearch;
 import io.gokafka.broker.text.Printable;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +41,14 @@ final class RecordDecoder {
     }
 
     private sealed interface Lookup {
-        record Found(ParsedSchema schema, Optional<SchemaVersion> version) implements Lookup {}
+        record Found(int id, ParsedSchema schema, Optional<SchemaVersion> version) implements Lookup {}
 
         record Failed(String reason) implements Lookup {}
     }
 
     private final Call call;
     private final boolean isOn;
-    private final Map<Integer, Lookup> loaded = new HashMap<>();
+    private final Map<SchemaKey, Lookup> loaded = new HashMap<>();
     private long undecoded;
 
     /** A decoder that is not on leaves all bytes as they are. */
@@ -55,7 +58,7 @@ final class RecordDecoder {
     }
 
     boolean isLoaded(Record record) {
-        return isLoaded(id(record.key())) && isLoaded(id(record.value()));
+        return !isOn || (isLoaded(FramedBytes.ofKey(record)) && isLoaded(FramedBytes.ofValue(record)));
     }
 
     /** Gets the schemas of a record from the registry, with the user's rights. */
@@ -63,46 +66,49 @@ final class RecordDecoder {
         if (loaded.size() >= MOST_LOADED) {
             loaded.clear();
         }
-        for (int id : new int[] {id(record.key()), id(record.value())}) {
-            if (!isLoaded(id)) {
-                loaded.put(id, lookUp(id, cpu));
+        for (Optional<FramedBytes> part : List.of(FramedBytes.ofKey(record), FramedBytes.ofValue(record))) {
+            if (!isLoaded(part)) {
+                SchemaKey key = part.orElseThrow().schema();
+                loaded.put(key, lookUp(key, cpu));
             }
         }
     }
 
-    /** The key or the value of a record that {@linkplain #isLoaded is loaded}. */
-    Content content(byte @Nullable [] bytes) {
-        return new Content(bytes);
+    /** The key of a record that {@linkplain #isLoaded is loaded}. */
+    Content key(Record record) {
+        return new Content(record.key(), isOn ? FramedBytes.ofKey(record) : Optional.empty());
     }
 
-    /** How many keys and values could not be decoded, although they begin with a schema id. */
+    /** The value of a record that {@linkplain #isLoaded is loaded}. */
+    Content value(Record record) {
+        return new Content(record.value(), isOn ? FramedBytes.ofValue(record) : Optional.empty());
+    }
+
+    /** How many keys and values could not be decoded, although they name a schema. */
     long undecoded() {
         return undecoded;
     }
 
-    private boolean isLoaded(int id) {
-        return id == 0 || loaded.containsKey(id);
+    private boolean isLoaded(Optional<FramedBytes> part) {
+        return part.isEmpty() || loaded.containsKey(part.get().schema());
     }
 
-    /** Ids count from 1, so 0 stands for none. Small numbers in eight bytes begin with that id too. */
-    private int id(byte @Nullable [] bytes) {
-        return isOn && bytes != null && bytes.length > 0 && bytes[0] == 0
-                ? WireFormat.schemaId(bytes).orElse(0)
-                : 0;
-    }
-
-    private Lookup lookUp(int id, Cpu cpu) {
+    private Lookup lookUp(SchemaKey key, Cpu cpu) {
         DescribeSchema.Result found;
         try {
-            found = call.ask(new DescribeSchema(id, DescribeSchema.Detail.KNOWN_VERSIONS));
+            found = call.ask(new DescribeSchema(key, DescribeSchema.Detail.KNOWN_VERSIONS));
         } catch (RequestException e) {
             return new Lookup.Failed(
                     e.code() == ErrorCode.UNKNOWN_SCHEMA
-                            ? "the bytes begin with schema id " + id + ", but the registry has no such schema"
-                            : "schema " + id + " cannot be read: " + e.failure().message());
+                            ? (key.guid().isPresent() ? "a header names" : "the bytes begin with") + " schema " + key
+                                    + ", but the registry has no such schema"
+                            : "schema " + key.guid().map(UUID::toString).orElse(Integer.toString(key.id()))
+                                    + " cannot be read: " + e.failure().message());
         }
+        int id = found.id();
         try {
             return new Lookup.Found(
+                    id,
                     cpu.compute(() -> call.backend().schemas().parse(id, found.schema(), found.dependencies())),
                     found.versions().stream()
                             .min(Comparator.comparing(
@@ -115,12 +121,14 @@ final class RecordDecoder {
     /** A key or a value. It is decoded once, and only when a search or the answer needs it. */
     final class Content {
         private final byte @Nullable [] bytes;
+        private final Optional<FramedBytes> framed;
         private boolean isTried;
         private @Nullable Decoded decoded;
         private @Nullable String problem;
         private @Nullable String text;
 
-        private Content(byte @Nullable [] bytes) {
+        private Content(byte @Nullable [] bytes, Optional<FramedBytes> framed) {
+            this.framed = framed;
             this.bytes = bytes;
         }
 
@@ -144,23 +152,26 @@ final class RecordDecoder {
             return Optional.ofNullable(decoded);
         }
 
-        /** Why bytes that begin with a schema id are not decoded. */
+        /** Why bytes that name a schema are not decoded. */
         Optional<String> problem() {
             decode();
             return Optional.ofNullable(problem).map(Printable::message);
         }
 
         private void decode() {
-            int id = isTried ? 0 : id(bytes);
-            isTried = true;
-            if (id == 0 || bytes == null) {
+            if (isTried || framed.isEmpty()) {
                 return;
             }
-            switch (Objects.requireNonNull(loaded.get(id))) {
+            isTried = true;
+            switch (Objects.requireNonNull(loaded.get(framed.get().schema()))) {
                 case Lookup.Failed(String reason) -> problem = reason;
-                case Lookup.Found(ParsedSchema schema, Optional<SchemaVersion> version) -> {
+                case Lookup.Found(int id, ParsedSchema schema, Optional<SchemaVersion> version) -> {
                     try {
-                        decoded = new Decoded(id, schema.format(), version, schema.decode(WireFormat.payload(bytes)));
+                        decoded = new Decoded(
+                                id,
+                                schema.format(),
+                                version,
+                                schema.decode(framed.get().payload()));
                     } catch (SchemaException e) {
                         problem = "the bytes do not fit schema " + id + ": " + e.getMessage();
                     }

@@ -40,7 +40,8 @@ public final class SchemaCache {
         dependencies.forEach(each -> references.putIfAbsent(
                 each.reference().name(),
                 new ReferencedSchema(each.reference().name(), each.schema().text())));
-        ParsedSchema schema = formats.get(definition.type()).parse(definition.text(), List.copyOf(references.values()));
+        ParsedSchema schema =
+                formats.get(definition.type()).parseRegistered(definition.text(), List.copyOf(references.values()));
         long size = definition.text().length()
                 + references.values().stream()
                         .mapToLong(each -> each.text().length())

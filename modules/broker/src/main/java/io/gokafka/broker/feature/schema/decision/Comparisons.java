@@ -41,16 +41,12 @@ public record Comparisons(CompatibilityLevel level, List<Step> steps) {
     public static Comparisons forCheck(SchemasState state, CheckSchema request, Candidate candidate) {
         String subject = request.subject();
         CompatibilityLevel level = SettingsDecisions.inEffect(state, subject).compatibility();
+        boolean isHeld = Subjects.holding(state, subject, candidate, false).isPresent();
+        if (!isHeld) {
+            candidate.checkValid();
+        }
         if (request.version() == 0) {
-            return Subjects.holding(
-                                    state,
-                                    subject,
-                                    candidate.content(),
-                                    candidate.resolution().normalize(),
-                                    false)
-                            .isPresent()
-                    ? new Comparisons(level, List.of())
-                    : forNextVersion(state, subject, Set.of());
+            return isHeld ? new Comparisons(level, List.of()) : forNextVersion(state, subject, Set.of());
         }
         return request.version() == SchemaVersion.LATEST
                         && Subjects.find(state, subject, false).isEmpty()

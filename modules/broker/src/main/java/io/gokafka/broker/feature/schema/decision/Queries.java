@@ -11,6 +11,7 @@ import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.feature.schema.state.StoredSchema;
 import io.gokafka.broker.feature.schema.state.Subject;
@@ -28,13 +29,13 @@ public final class Queries {
     private Queries() {}
 
     /** A schema with its versions. */
-    public static DescribeSchema.Result schema(SchemasState state, int id) {
-        return state.published(id).orElseThrow(() -> unknownId(id));
+    public static DescribeSchema.Result schema(SchemasState state, SchemaKey key) {
+        return state.published(key).orElseThrow(() -> unknown(key));
     }
 
-    /** The refusal for an id that does not exist. */
-    public static RequestException unknownId(int id) {
-        return new RequestException(ErrorCode.UNKNOWN_SCHEMA, "no schema has the id " + id);
+    /** The refusal for an id or a GUID that does not exist. */
+    public static RequestException unknown(SchemaKey key) {
+        return new RequestException(ErrorCode.UNKNOWN_SCHEMA, "no schema has the " + key);
     }
 
     /** One version. */
@@ -62,19 +63,26 @@ public final class Queries {
     }
 
     /** The version that has a schema. */
-    public static FindSchemaVersion.Result find(SchemasState state, FindSchemaVersion request, Candidate candidate) {
+    public static Optional<FindSchemaVersion.Result> find(
+            SchemasState state, FindSchemaVersion request, Candidate candidate) {
         var _ = Subjects.require(state, request.subject(), request.includeDeleted());
-        SchemaVersion version = Subjects.holding(
-                        state,
-                        request.subject(),
-                        candidate.content(),
-                        candidate.resolution().normalize(),
-                        request.includeDeleted())
-                .orElseThrow(() -> new RequestException(
-                        ErrorCode.UNKNOWN_SCHEMA,
-                        "no version of " + Subjects.text(request.subject()) + " has this schema"));
-        return new FindSchemaVersion.Result(
-                version, state.ids().get(version.id()).definition());
+        return Subjects.holding(state, request.subject(), candidate, request.includeDeleted())
+                .map(version -> new FindSchemaVersion.Result(
+                        version, state.ids().get(version.id()).definition()));
+    }
+
+    /** The schemas of a subject that must be parsed again to tell whether they are the candidate. Empty when a version is known to be it. */
+    public static List<StoredSchema> unresolved(
+            SchemasState state, String subject, Candidate candidate, boolean includeDeleted) {
+        return Subjects.holding(state, subject, candidate, includeDeleted).isPresent()
+                ? List.of()
+                : state.subject(subject).stream()
+                        .flatMap(versions -> versions.newestFirst(includeDeleted))
+                        .map(SchemaVersion::id)
+                        .distinct()
+                        .map(state.ids()::get)
+                        .filter(candidate::needsParsingOf)
+                        .toList();
     }
 
     /** A version with its schema. */
@@ -136,6 +144,7 @@ public final class Queries {
                 SchemaDefinition schema = state.ids().get(version.id()).definition();
                 page.add(new ListSchemas.Entry(version, schema));
                 characters += schema.text().length()
+                        + StoredSchema.bytesOf(schema.metadata())
                         + version.subject().length()
                         + schema.references().stream()
                                 .mapToLong(used ->

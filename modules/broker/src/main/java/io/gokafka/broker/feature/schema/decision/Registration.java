@@ -3,10 +3,10 @@ package io.gokafka.broker.feature.schema.decision;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.broker.feature.schema.state.SchemaCodec;
+import io.gokafka.broker.feature.schema.state.SchemaContent;
 import io.gokafka.broker.feature.schema.state.SchemaRecord;
 import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.feature.schema.state.StoredSchema;
@@ -43,6 +43,9 @@ public record Registration(
         /** The candidate must pass these comparisons first. */
         record Compare(Comparisons comparisons) implements Outcome {}
 
+        /** The candidate's resolved identity must be compared with those of these schemas first. */
+        record Resolve(List<StoredSchema> schemas) implements Outcome {}
+
         /** The references or the settings have changed since the candidate was parsed. */
         record ParseAgain() implements Outcome {}
     }
@@ -56,27 +59,64 @@ public record Registration(
         }
         Optional<SchemaVersion> present = present(state);
         if (present.isPresent()) {
-            SchemaDefinition stored = state.ids().get(present.get().id()).definition();
-            return Decision.unchanged(new Outcome.Done(new RegisterSchema.Result(present.get(), stored, false)));
+            return repeat(state, present.get());
+        }
+        List<StoredSchema> unresolved = request.id() == 0
+                ? Queries.unresolved(state, subject, candidate, false)
+                : state.ids().find(request.id()).filter(candidate::needsParsingOf).stream()
+                        .toList();
+        if (!unresolved.isEmpty()) {
+            return Decision.<Outcome>unchanged(new Outcome.Resolve(unresolved));
+        }
+        if (request.id() == 0 || !isImport(state)) {
+            candidate.checkValid();
         }
         SettingsDecisions.checkWritable(state, subject);
-        return SettingsDecisions.inEffect(state, subject).mode() == SchemaMode.IMPORT
-                ? importVersion(state)
-                : addNextVersion(state);
+        return isImport(state) ? importVersion(state) : addNextVersion(state);
+    }
+
+    private boolean isImport(SchemasState state) {
+        return SettingsDecisions.inEffect(state, request.subject()).mode() == SchemaMode.IMPORT;
     }
 
     /** The version that makes this request a repetition. */
     private Optional<SchemaVersion> present(SchemasState state) {
-        boolean normalize = candidate.resolution().normalize();
         if (request.id() == 0 && request.version() == 0) {
-            return Subjects.holding(state, request.subject(), candidate.content(), normalize, false);
+            return Subjects.holding(state, request.subject(), candidate, false);
         }
         return state.subject(request.subject()).stream()
                 .flatMap(subject -> subject.newestFirst(request.id() != 0 && request.version() != 0))
                 .filter(each -> request.id() == 0 || request.id() == each.id())
                 .filter(each -> request.version() == 0 || request.version() == each.version())
-                .filter(each -> state.ids().get(each.id()).content().matches(candidate.content(), normalize))
+                .filter(each -> request.id() == 0
+                        ? Subjects.holds(state, each, candidate)
+                        : isImportOf(state.ids().get(each.id())))
                 .findFirst();
+    }
+
+    private boolean isImportOf(StoredSchema stored) {
+        return candidate.isEquivalentTo(stored) && stored.content().hasTypeAndReferencesOf(candidate.content());
+    }
+
+    private Decision<Outcome> repeat(SchemasState state, SchemaVersion present) {
+        StoredSchema stored = state.ids().get(present.id());
+        SchemaEntry entry = request.id() == 0 ? SchemaEntry.of(stored) : importedAgain(state, stored);
+        Outcome done = new Outcome.Done(
+                entry.asResult(present.subject(), present.version(), present.deleted(), present.registeredAt(), false));
+        if (entry.records().isEmpty()) {
+            return Decision.unchanged(done);
+        }
+        if (!isImport(state)) {
+            throw notPermitted("the id " + entry.id()
+                    + " lacks this GUID or this metadata here: to add both, set the mode IMPORT for "
+                    + Subjects.text(request.subject()));
+        }
+        capacity.check(state, entry.bytes());
+        return SchemaCodec.decision(entry.records(), done);
+    }
+
+    private SchemaEntry importedAgain(SchemasState state, StoredSchema stored) {
+        return SchemaEntry.importedAgain(state, stored, candidate.content().metadata(), request.guid());
     }
 
     private Decision<Outcome> addNextVersion(SchemasState state) {
@@ -90,14 +130,27 @@ public record Registration(
         if (!left.steps().isEmpty()) {
             return Decision.<Outcome>unchanged(new Outcome.Compare(left));
         }
-        Optional<StoredSchema> equal = state.ids().withMeaning(candidate.meaning());
+        SchemaContent content = candidate
+                .content()
+                .withMetadata(MetadataRules.ofNewVersion(
+                        state, request.subject(), candidate.content().metadata(), version));
+        // The derived GUID finds the same text, for which an earlier release may have stored another identity.
+        Optional<StoredSchema> equal = state.ids()
+                .withMeaning(content.meaning())
+                .or(() -> state.ids().withGuid(content.derivedGuid()).stream()
+                        .filter(candidate::matches)
+                        .findFirst());
         if (equal.isPresent()) {
-            return add(state, equal.get().id(), version, List.of());
+            return add(state, SchemaEntry.of(equal.get()), version, List.of());
         }
         SchemaRecord.IdsUsed used = state.ids().used();
         long skipped = (long) IDS_SKIPPED_BY_RECOVERY * Math.max(0, recoveries - used.recoveries());
         int id = following(used.lastId() + skipped, "the registry has used up its ids");
-        return add(state, id, version, skipped == 0 ? List.of() : List.of(new SchemaRecord.IdsUsed(id, recoveries, 0)));
+        return add(
+                state,
+                SchemaEntry.added(state, id, content, Optional.empty()),
+                version,
+                skipped == 0 ? List.of() : List.of(new SchemaRecord.IdsUsed(id, recoveries, 0)));
     }
 
     private Decision<Outcome> importVersion(SchemasState state) {
@@ -106,11 +159,9 @@ public record Registration(
             throw notPermitted(Subjects.text(request.subject())
                     + " is in the mode IMPORT: send the schema's id, or set the mode READWRITE");
         }
-        boolean keepsMeaning = state.ids()
-                .find(id)
-                .map(stored -> stored.content()
-                        .matches(candidate.content(), candidate.resolution().normalize()))
-                .orElseGet(() -> state.ids().mayMean(id, candidate.meaning()));
+        Optional<StoredSchema> stored = state.ids().find(id);
+        boolean keepsMeaning = stored.map(this::isImportOf)
+                .orElseGet(() -> state.ids().mayMean(id, candidate.content().meaning()));
         if (!keepsMeaning) {
             throw notPermitted("the id " + id
                     + " is taken by another schema, or by a deleted one, and an id never changes its meaning");
@@ -123,7 +174,9 @@ public record Registration(
             throw notPermitted(
                     Subjects.text(other) + " exists with the id " + other.id() + ", so it cannot get the id " + id);
         }
-        return add(state, id, version, List.of());
+        SchemaEntry entry = stored.map(schema -> importedAgain(state, schema))
+                .orElseGet(() -> SchemaEntry.added(state, id, candidate.content(), request.guid()));
+        return add(state, entry, version, List.of());
     }
 
     private int nextVersion(SchemasState state) {
@@ -139,22 +192,16 @@ public record Registration(
         return (int) last + 1;
     }
 
-    private Decision<Outcome> add(SchemasState state, int id, int version, List<SchemaRecord> first) {
+    private Decision<Outcome> add(SchemasState state, SchemaEntry entry, int version, List<SchemaRecord> first) {
         String subject = request.subject();
-        Optional<StoredSchema> stored = state.ids().find(id);
-        capacity.check(state, StoredSchema.bytesOf(subject) + (stored.isPresent() ? 0 : candidate.bytes()));
+        capacity.check(state, StoredSchema.bytesOf(subject) + entry.bytes());
         List<SchemaRecord> records = new ArrayList<>(first);
-        if (stored.isEmpty()) {
-            records.add(new SchemaRecord.SchemaAdded(id, candidate.content()));
-        }
-        records.add(new SchemaRecord.VersionAdded(subject, version, id, now));
-        SchemaDefinition schema =
-                stored.map(StoredSchema::definition).orElse(candidate.content().definition());
-        SchemaVersion added = new SchemaVersion(subject, version, id, schema.type(), false, now);
-        return SchemaCodec.decision(records, new Outcome.Done(new RegisterSchema.Result(added, schema, true)));
+        records.addAll(entry.records());
+        records.add(new SchemaRecord.VersionAdded(subject, version, entry.id(), now));
+        return SchemaCodec.decision(records, new Outcome.Done(entry.asResult(subject, version, false, now, true)));
     }
 
-    private static RequestException notPermitted(String message) {
+    static RequestException notPermitted(String message) {
         return new RequestException(ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED, message);
     }
 }

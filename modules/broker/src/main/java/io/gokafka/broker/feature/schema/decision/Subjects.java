@@ -5,7 +5,9 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.broker.feature.schema.state.SchemaContent;
+import io.gokafka.broker.feature.schema.state.SchemaIds;
 import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.feature.schema.state.StoredSchema;
 import io.gokafka.broker.feature.schema.state.Subject;
 import io.gokafka.broker.text.Printable;
 import java.util.Comparator;
@@ -78,14 +80,28 @@ public final class Subjects {
         return found;
     }
 
-    /** The newest version that has the schema. An exact match comes before a normalized one, and a live version before a deleted one. */
+    /**
+     * The newest version that has the schema. A match of the stored identities comes first, so that a text keeps the id that it has got.
+     * Then a live version comes before a deleted one, an exact match before a normalized one, and equal metadata before other metadata.
+     */
     static Optional<SchemaVersion> holding(
-            SchemasState state, String name, SchemaContent schema, boolean normalize, boolean includeDeleted) {
+            SchemasState state, String name, Candidate candidate, boolean includeDeleted) {
+        SchemaIds ids = state.ids();
+        SchemaContent sent = candidate.content();
         return state.subject(name).stream()
                 .flatMap(subject -> subject.newestFirst(includeDeleted))
-                .filter(each -> state.ids().get(each.id()).content().matches(schema, normalize))
-                .min(Comparator.comparing(SchemaVersion::deleted)
+                .filter(each -> holds(state, each, candidate))
+                .min(Comparator.comparing((SchemaVersion each) -> !candidate.matches(ids.get(each.id())))
+                        .thenComparing(SchemaVersion::deleted)
+                        .thenComparing(each -> !ids.get(each.id()).content().matches(sent, false))
                         .thenComparing(
-                                each -> !state.ids().get(each.id()).content().matches(schema, false)));
+                                each -> !ids.get(each.id()).content().metadata().equals(sent.metadata())));
+    }
+
+    static boolean holds(SchemasState state, SchemaVersion version, Candidate candidate) {
+        StoredSchema stored = state.ids().get(version.id());
+        return candidate.isEquivalentTo(stored)
+                && MetadataRules.finds(
+                        candidate.content().metadata(), stored.content().metadata(), version.version());
     }
 }

@@ -1,12 +1,15 @@
 package io.gokafka.broker.feature.schema.rest;
 
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.broker.text.Printable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record RestBody(Map<?, ? extends @Nullable Object> fields) {
     /** The schema of a registration, a look-up or a check. */
     SchemaDefinition schema() {
-        refuseUnsupported("metadata", "ruleSet", "schemaTagsToAdd", "schemaTagsToRemove");
+        refuseUnsupported("ruleSet", "schemaTagsToAdd", "schemaTagsToRemove");
         String text = field("schema", String.class, RestError.INVALID_SCHEMA)
                 .orElseThrow(() -> new RestError(
                         RestError.INVALID_SCHEMA, "the body needs the field 'schema', with the schema as a string"));
@@ -28,7 +31,54 @@ record RestBody(Map<?, ? extends @Nullable Object> fields) {
                 references.add(new RestBody(item instanceof Map<?, ?> object ? object : Map.of()).reference());
             }
         });
-        return new SchemaDefinition(type.toUpperCase(Locale.ROOT), text, references);
+        return new SchemaDefinition(
+                type.toUpperCase(Locale.ROOT),
+                text,
+                references,
+                object("metadata").metadata());
+    }
+
+    private RestBody object(String name) {
+        Map<?, ?> object = field(name, Map.class, RestError.INVALID_SCHEMA).orElse(Map.of());
+        return new RestBody(object);
+    }
+
+    private SchemaMetadata metadata() {
+        Map<String, String> properties = new HashMap<>();
+        object("properties").fields().forEach((name, value) -> properties.put(String.valueOf(name), scalar(value)));
+        RestBody tags = object("tags");
+        return new SchemaMetadata(
+                properties,
+                tags.fields().keySet().stream()
+                        .map(String::valueOf)
+                        .map(path -> new SchemaMetadata.Tagged(path, tags.scalars(path)))
+                        .toList(),
+                scalars("sensitive"));
+    }
+
+    private List<String> scalars(String name) {
+        List<?> values = field(name, List.class, RestError.INVALID_SCHEMA).orElse(List.of());
+        return values.stream().map(RestBody::scalar).toList();
+    }
+
+    /** Confluent's registry takes a number or a boolean for its text. */
+    private static String scalar(@Nullable Object value) {
+        if (value == null || value instanceof Map || value instanceof List) {
+            throw new RestError(
+                    RestError.INVALID_SCHEMA,
+                    "in the field 'metadata', each property's value and each tag is a string");
+        }
+        return value.toString();
+    }
+
+    /** The GUID of an import. */
+    Optional<UUID> guid() {
+        return field("guid", String.class, RestError.INVALID_SCHEMA)
+                .filter(text -> !text.isEmpty())
+                .map(text -> RestCall.guid(text)
+                        .orElseThrow(() -> new RestError(
+                                RestError.INVALID_SCHEMA,
+                                "the field 'guid' is a UUID, not '" + Printable.text(text) + "'")));
     }
 
     private SchemaDefinition.Reference reference() {

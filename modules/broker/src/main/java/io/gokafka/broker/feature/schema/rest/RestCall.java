@@ -12,9 +12,11 @@ import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.http.Json;
 import io.gokafka.broker.http.JsonBody;
 import io.gokafka.broker.text.Printable;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
@@ -80,6 +82,23 @@ record RestCall(
                 .orElseThrow(() -> new RestError(
                         RestError.UNKNOWN_SCHEMA,
                         "no schema has the id '" + Printable.text(text) + "': an id is a number"));
+    }
+
+    UUID guid(int index) {
+        String text = path.get(index);
+        return guid(text)
+                .orElseThrow(() -> new RestError(
+                        RestError.UNKNOWN_SCHEMA,
+                        "no schema has the GUID '" + Printable.text(text) + "': a GUID is a UUID"));
+    }
+
+    /** Confluent's registry also takes a GUID without hyphens. */
+    static Optional<UUID> guid(String text) {
+        String digits = text.replace("-", "");
+        return digits.length() == 32 && digits.chars().allMatch(HexFormat::isHexDigit)
+                ? Optional.of(new UUID(
+                        HexFormat.fromHexDigitsToLong(digits, 0, 16), HexFormat.fromHexDigitsToLong(digits, 16, 32)))
+                : Optional.empty();
     }
 
     /** Python's client writes {@code True}. */

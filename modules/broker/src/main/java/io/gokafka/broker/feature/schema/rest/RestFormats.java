@@ -11,4 +11,7 @@ public interface RestFormats {
 
     /** The text of a schema for {@code format=serialized}. */
     String serialized(DescribeSchema.Result schema, RequestContext client);
+
+    /** The text of a schema in a spelling that Confluent's clients parse. */
+    String portable(DescribeSchema.Result schema, RequestContext client);
 }

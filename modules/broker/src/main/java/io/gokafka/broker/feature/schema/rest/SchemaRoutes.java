@@ -4,12 +4,14 @@ import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ListSchemas;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.feature.schema.state.StoredSchema;
 import io.gokafka.broker.http.HttpAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The routes below {@code /schemas}, and those that tools use to recognize a registry. */
@@ -20,9 +22,11 @@ record SchemaRoutes(SchemaViews views) {
     void addTo(RouteTable routes) {
         routes.add("GET /", _ -> RestCall.json(Map.of()));
         routes.add("GET /contexts", _ -> RestCall.json(List.of(".")));
-        routes.add("GET /schemas", SchemaRoutes::schemas);
+        routes.add("GET /schemas", this::schemas);
         routes.add("GET /schemas/types", call -> RestCall.json(views.formats().types(call.client())));
-        routes.add("GET /schemas/ids/*", call -> RestCall.json(SchemaViews.of(byId(call))));
+        routes.add("GET /schemas/ids/*", call -> schema(call, SchemaKey.of(call.id(2))));
+        routes.add("GET /schemas/guids/*", call -> schema(call, SchemaKey.of(call.guid(2))));
+        routes.add("GET /schemas/guids/*/ids", SchemaRoutes::ids);
         routes.add("GET /schemas/ids/*/schema", call -> SchemaViews.text(byId(call)));
         routes.add(
                 "GET /schemas/ids/*/versions",
@@ -38,12 +42,27 @@ record SchemaRoutes(SchemaViews views) {
         return views.formatted(call, call.ask(new DescribeSchema(call.id(2))));
     }
 
+    private HttpAnswer schema(RestCall call, SchemaKey key) throws InterruptedException {
+        DescribeSchema.Result found = call.ask(new DescribeSchema(key, DescribeSchema.Detail.SCHEMA));
+        return RestCall.json(SchemaViews.of(views.formatted(call, found), found.guid()));
+    }
+
+    private static HttpAnswer ids(RestCall call) throws InterruptedException {
+        DescribeSchema request =
+                new DescribeSchema(SchemaKey.of(call.guid(2)), DescribeSchema.Detail.CONFIRMED_VERSIONS);
+        return call.list(call.ask(request).versions().stream()
+                .map(SchemaVersion::id)
+                .distinct()
+                .map(id -> new TreeMap<String, Object>(Map.of("context", ".", "id", id)))
+                .toList());
+    }
+
     private static Stream<SchemaVersion> versions(RestCall call) throws InterruptedException {
         return call.ask(new DescribeSchema(call.id(2), DescribeSchema.Detail.CONFIRMED_VERSIONS)).versions().stream()
                 .filter(each -> !each.deleted() || call.flag("deleted"));
     }
 
-    private static HttpAnswer schemas(RestCall call) throws InterruptedException {
+    private HttpAnswer schemas(RestCall call) throws InterruptedException {
         List<Map<String, Object>> listed = new ArrayList<>();
         long toSkip = call.offset();
         long limit = call.limit();
@@ -54,7 +73,7 @@ record SchemaRoutes(SchemaViews views) {
                     call.ask(new ListSchemas(call.prefix(), call.flag("deleted"), call.flag("latestOnly"), after));
             for (ListSchemas.Entry each : page.entries()) {
                 if (toSkip-- <= 0 && listed.size() < limit) {
-                    listed.add(SchemaViews.of(each.version(), each.schema()));
+                    listed.add(SchemaViews.of(each.version(), views.portable(call, each.version(), each.schema())));
                     characters += StoredSchema.bytesOf(each.schema(), 0)
                             + each.version().subject().length();
                 }

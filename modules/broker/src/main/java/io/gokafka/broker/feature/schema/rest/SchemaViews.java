@@ -2,30 +2,54 @@ package io.gokafka.broker.feature.schema.rest;
 
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.broker.http.HttpAnswer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 
 /** Schemas and versions as the JSON objects of Confluent's API. */
 record SchemaViews(RestFormats formats) {
     /** The fields of a schema. Clients take a missing {@code schemaType} for Avro, and some old ones refuse the field. */
-    static Map<String, Object> of(SchemaDefinition schema) {
+    static Map<String, Object> of(SchemaDefinition schema, Optional<UUID> guid) {
         Map<String, Object> fields = new LinkedHashMap<>();
+        guid.ifPresent(value -> fields.put("guid", value.toString()));
         if (!schema.type().equals(SchemaDefinition.AVRO)) {
             fields.put("schemaType", schema.type());
         }
         if (!schema.references().isEmpty()) {
             fields.put("references", schema.references());
         }
+        if (!schema.metadata().isEmpty()) {
+            fields.put("metadata", of(schema.metadata()));
+        }
         fields.put("schema", schema.text());
+        return fields;
+    }
+
+    private static Map<String, Object> of(SchemaMetadata metadata) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        if (!metadata.tags().isEmpty()) {
+            Map<String, List<String>> tags = new LinkedHashMap<>();
+            metadata.tags().forEach(tagged -> tags.put(tagged.path(), tagged.tags()));
+            fields.put("tags", tags);
+        }
+        if (!metadata.properties().isEmpty()) {
+            fields.put("properties", metadata.properties());
+        }
+        if (!metadata.sensitive().isEmpty()) {
+            fields.put("sensitive", metadata.sensitive());
+        }
         return fields;
     }
 
     static Map<String, Object> of(SchemaVersion version, SchemaDefinition schema) {
         Map<String, Object> fields = place(version);
         fields.put("id", version.id());
-        fields.putAll(of(schema));
+        fields.putAll(of(schema, version.guid()));
         if (version.deleted()) {
             fields.put("deleted", true);
         }
@@ -43,13 +67,29 @@ record SchemaViews(RestFormats formats) {
     SchemaDefinition formatted(RestCall call, DescribeSchema.Result stored) {
         SchemaDefinition schema = stored.schema();
         return isSerialized(call, schema)
-                ? new SchemaDefinition(schema.type(), formats.serialized(stored, call.client()), schema.references())
-                : schema;
+                ? schema.withText(formats.serialized(stored, call.client()))
+                : portable(call, stored);
     }
 
     /** The same for an answer that lacks the schema's dependencies. */
-    SchemaDefinition formatted(RestCall call, int id, SchemaDefinition schema) throws InterruptedException {
-        return isSerialized(call, schema) ? formatted(call, call.ask(new DescribeSchema(id))) : schema;
+    SchemaDefinition formatted(RestCall call, SchemaVersion version, SchemaDefinition schema)
+            throws InterruptedException {
+        return isSerialized(call, schema)
+                ? formatted(call, call.ask(new DescribeSchema(version.id())))
+                : portable(call, version, schema);
+    }
+
+    /** A schema with a text that Confluent's clients parse. */
+    SchemaDefinition portable(RestCall call, SchemaVersion version, SchemaDefinition schema) {
+        return portable(call, new DescribeSchema.Result(version.id(), schema, List.of(), List.of(), version.guid()));
+    }
+
+    /** The other formats store a text that a library has printed. */
+    private SchemaDefinition portable(RestCall call, DescribeSchema.Result stored) {
+        SchemaDefinition schema = stored.schema();
+        return schema.type().equals(SchemaDefinition.PROTOBUF)
+                ? schema.withText(formats.portable(stored, call.client()))
+                : schema;
     }
 
     private static boolean isSerialized(RestCall call, SchemaDefinition schema) {

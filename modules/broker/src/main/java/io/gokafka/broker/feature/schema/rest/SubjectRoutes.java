@@ -7,17 +7,20 @@ import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeSchemaVersion;
 import io.gokafka.api.request.FindSchemaVersion;
 import io.gokafka.api.request.ListSchemaVersions;
+import io.gokafka.api.request.ListSchemas;
 import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.SchemaConflict;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.broker.feature.schema.decision.Subjects;
 import io.gokafka.broker.http.HttpAnswer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The routes below {@code /subjects} and {@code /compatibility}. */
 record SubjectRoutes(SchemaViews views) {
@@ -28,6 +31,7 @@ record SubjectRoutes(SchemaViews views) {
                 "DELETE /subjects/*",
                 call -> RestCall.json(call.ask(new DeleteSubject(call.subject(1), call.flag("permanent")))
                         .versions()));
+        routes.add("GET /subjects/*/metadata", this::latestWithMetadata);
         routes.add("GET /subjects/*/versions", SubjectRoutes::versions);
         routes.add("POST /subjects/*/versions", SubjectRoutes::register);
         routes.add("GET /subjects/*/versions/*", call -> {
@@ -76,7 +80,13 @@ record SubjectRoutes(SchemaViews views) {
 
     private SchemaDefinition formatted(RestCall call, DescribeSchemaVersion.Result found) {
         return views.formatted(
-                call, new DescribeSchema.Result(found.version().id(), found.schema(), found.dependencies(), List.of()));
+                call,
+                new DescribeSchema.Result(
+                        found.version().id(),
+                        found.schema(),
+                        found.dependencies(),
+                        List.of(),
+                        found.version().guid()));
     }
 
     /**
@@ -85,20 +95,54 @@ record SubjectRoutes(SchemaViews views) {
      */
     private static HttpAnswer register(RestCall call) throws InterruptedException {
         RestBody body = call.body();
-        RegisterSchema.Result done = call.ask(new RegisterSchema(
-                call.subject(1),
-                body.schema(),
-                call.flag("normalize"),
-                body.chosenNumber("id", RestError.INVALID_SCHEMA),
-                body.chosenNumber("version", RestError.INVALID_VERSION)));
-        return RestCall.json(Map.of("id", done.version().id()));
+        int id = body.chosenNumber("id", RestError.INVALID_SCHEMA);
+        SchemaVersion done = call.ask(new RegisterSchema(
+                        call.subject(1),
+                        body.schema(),
+                        call.flag("normalize"),
+                        id,
+                        body.chosenNumber("version", RestError.INVALID_VERSION),
+                        id == 0 ? Optional.empty() : body.guid()))
+                .version();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("id", done.id());
+        done.guid().ifPresent(guid -> fields.put("guid", guid.toString()));
+        return RestCall.json(fields);
     }
 
     private HttpAnswer find(RestCall call) throws InterruptedException {
         FindSchemaVersion.Result found = call.ask(new FindSchemaVersion(
                 call.subject(1), call.body().schema(), call.flag("normalize"), call.flag("deleted")));
-        return RestCall.json(SchemaViews.of(
-                found.version(), views.formatted(call, found.version().id(), found.schema())));
+        return RestCall.json(SchemaViews.of(found.version(), views.formatted(call, found.version(), found.schema())));
+    }
+
+    /** For the serializers' setting {@code use.latest.with.metadata}. The first request refuses a subject that is missing or denied. */
+    private HttpAnswer latestWithMetadata(RestCall call) throws InterruptedException {
+        List<String> keys = call.http().parameterValues("key");
+        List<String> values = call.http().parameterValues("value");
+        if (keys.size() != values.size()) {
+            throw new RestError(RestError.BAD_REQUEST, "each parameter key needs one parameter value");
+        }
+        String subject = call.subject(1);
+        var _ = call.ask(new DescribeSchemaVersion(subject, SchemaVersion.LATEST, call.flag("deleted")));
+        Optional<ListSchemas.Entry> latest = Optional.empty();
+        Optional<ListSchemas.Position> after = Optional.of(new ListSchemas.Position(subject, 0));
+        while (after.isPresent()) {
+            ListSchemas.Result page = call.ask(new ListSchemas(subject, call.flag("deleted"), false, after));
+            for (ListSchemas.Entry each : page.entries()) {
+                Map<String, String> properties = each.schema().metadata().properties();
+                if (each.version().subject().equals(subject)
+                        && IntStream.range(0, keys.size())
+                                .allMatch(i -> values.get(i).equals(properties.get(keys.get(i))))) {
+                    latest = Optional.of(each);
+                }
+            }
+            after = page.next().filter(position -> position.subject().equals(subject));
+        }
+        ListSchemas.Entry found = latest.orElseThrow(() -> new RestError(
+                RestError.UNKNOWN_SCHEMA,
+                "no version of " + Subjects.text(subject) + " has these properties in its metadata"));
+        return RestCall.json(SchemaViews.of(found.version(), views.formatted(call, found.version(), found.schema())));
     }
 
     private static HttpAnswer check(RestCall call, int version) throws InterruptedException {

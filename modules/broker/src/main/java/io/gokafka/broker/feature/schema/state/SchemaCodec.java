@@ -2,10 +2,13 @@ package io.gokafka.broker.feature.schema.state;
 
 import io.gokafka.api.request.CompatibilityLevel;
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.feature.schema.state.SchemaRecord.GuidImported;
+import io.gokafka.broker.feature.schema.state.SchemaRecord.GuidRetired;
 import io.gokafka.broker.feature.schema.state.SchemaRecord.IdRetired;
 import io.gokafka.broker.feature.schema.state.SchemaRecord.IdsUsed;
 import io.gokafka.broker.feature.schema.state.SchemaRecord.SchemaAdded;
@@ -19,7 +22,12 @@ import io.gokafka.broker.state.StateRecord;
 import io.gokafka.broker.text.Printable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 
 /**
  * The bytes of the registry's records. A record's key is the name of its kind. What a released kind stands for never changes: another
@@ -34,6 +42,11 @@ public final class SchemaCodec {
     private static final String ID_RETIRED = "id-retired";
     private static final String VERSION_USED = "version-used";
 
+    private static final String SCHEMA_WITH_GUID_ADDED = "schema-with-guid-added";
+    private static final String GUID_IMPORTED = "guid-imported";
+    private static final String GUID_RETIRED = "guid-retired";
+    private static final Set<String> WITH_GUIDS = Set.of(SCHEMA_WITH_GUID_ADDED, GUID_IMPORTED, GUID_RETIRED);
+
     private SchemaCodec() {}
 
     /** A decision that appends these records as one batch. */
@@ -44,7 +57,10 @@ public final class SchemaCodec {
     static StateRecord encode(SchemaRecord record) {
         ByteWriter out = new ByteWriter();
         String kind = write(record, out);
-        return new StateRecord(kind.getBytes(StandardCharsets.UTF_8), out.toBytes(), FeatureLevel.SCHEMAS);
+        return new StateRecord(
+                kind.getBytes(StandardCharsets.UTF_8),
+                out.toBytes(),
+                WITH_GUIDS.contains(kind) ? FeatureLevel.STANDBY : FeatureLevel.SCHEMAS);
     }
 
     /** Writes the record's fields, and returns its kind. */
@@ -52,7 +68,16 @@ public final class SchemaCodec {
         return switch (record) {
             case SchemaAdded r -> {
                 write(r.content(), out.number(r.id()));
-                yield SCHEMA_ADDED;
+                r.guid().ifPresent(guid -> write(r.content().metadata(), out.text(guid.toString())));
+                yield r.guid().isPresent() ? SCHEMA_WITH_GUID_ADDED : SCHEMA_ADDED;
+            }
+            case GuidImported r -> {
+                write(r.metadata(), out.number(r.id()).text(r.guid().toString()));
+                yield GUID_IMPORTED;
+            }
+            case GuidRetired r -> {
+                out.number(r.id()).text(r.guid().toString());
+                yield GUID_RETIRED;
             }
             case VersionAdded r -> {
                 out.text(r.subject()).number(r.version()).number(r.id()).number(r.registeredAt());
@@ -99,11 +124,23 @@ public final class SchemaCodec {
         }
     }
 
+    /** These bytes are also part of {@link SchemaContent#meaning}. */
+    static void write(SchemaMetadata metadata, ByteWriter out) {
+        out.number(metadata.properties().size());
+        metadata.properties().forEach((name, value) -> out.text(name).text(value));
+        out.number(metadata.tags().size());
+        metadata.tags().forEach(tagged -> out.text(tagged.path()).texts(tagged.tags()));
+        out.texts(metadata.sensitive());
+    }
+
     /** Throws a {@link RuntimeException} when the bytes are no record of this kind. */
     static SchemaRecord read(String kind, byte[] fields) {
         ByteReader in = new ByteReader(fields);
         SchemaRecord record = switch (kind) {
-            case SCHEMA_ADDED -> new SchemaAdded(in.integer(), readContent(in));
+            case SCHEMA_ADDED -> new SchemaAdded(in.integer(), readContent(in), Optional.empty());
+            case SCHEMA_WITH_GUID_ADDED -> readWithGuid(in.integer(), readContent(in), in);
+            case GUID_IMPORTED -> new GuidImported(in.integer(), UUID.fromString(in.text()), readMetadata(in));
+            case GUID_RETIRED -> new GuidRetired(in.integer(), UUID.fromString(in.text()));
             case VERSION_ADDED -> new VersionAdded(in.text(), in.integer(), in.integer(), in.number());
             case VERSIONS_DELETED -> new VersionsDeleted(in.text(), readNumbers(in), in.integer() != 0);
             case SETTINGS_CHANGED ->
@@ -136,6 +173,23 @@ public final class SchemaCodec {
             ids.add(in.integer());
         }
         return new SchemaContent(new SchemaDefinition(type, text, references), identity, normalizedIdentity, ids);
+    }
+
+    private static SchemaAdded readWithGuid(int id, SchemaContent content, ByteReader in) {
+        UUID guid = UUID.fromString(in.text());
+        return new SchemaAdded(id, content.withMetadata(readMetadata(in)), Optional.of(guid));
+    }
+
+    private static SchemaMetadata readMetadata(ByteReader in) {
+        Map<String, String> properties = new HashMap<>();
+        for (int left = in.length(); left > 0; left--) {
+            properties.put(in.text(), in.text());
+        }
+        List<SchemaMetadata.Tagged> tags = new ArrayList<>();
+        for (int left = in.length(); left > 0; left--) {
+            tags.add(new SchemaMetadata.Tagged(in.text(), List.copyOf(in.texts())));
+        }
+        return new SchemaMetadata(properties, tags, List.copyOf(in.texts()));
     }
 
     private static List<Integer> readNumbers(ByteReader in) {

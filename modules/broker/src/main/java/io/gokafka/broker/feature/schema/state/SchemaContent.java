@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.schema.state;
 
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.broker.codec.ByteWriter;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -8,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * A parsed schema, as far as the registry stores it.
@@ -23,10 +25,28 @@ public record SchemaContent(
         referenceIds = List.copyOf(referenceIds);
     }
 
+    /** The definition's metadata. */
+    public SchemaMetadata metadata() {
+        return definition.metadata();
+    }
+
+    /** This schema with other metadata. */
+    public SchemaContent withMetadata(SchemaMetadata metadata) {
+        return new SchemaContent(definition.withMetadata(metadata), identity, normalizedIdentity, referenceIds);
+    }
+
+    /** See {@link SchemaDefinition#derivedGuid}. */
+    public UUID derivedGuid() {
+        return definition.derivedGuid(referenceIds);
+    }
+
     /** A digest of what an id stands for. The order of the references does not count. Digests are stored, so this never changes. */
     public String meaning() {
         ByteWriter all = new ByteWriter().text(definition.type()).text(identity);
         referencesByName().forEach((name, target) -> all.text(name).text(target));
+        if (!metadata().isEmpty()) {
+            SchemaCodec.write(metadata(), all.text("")); // no reference has the empty name
+        }
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(all.toBytes()));
         } catch (NoSuchAlgorithmException e) {
@@ -34,7 +54,7 @@ public record SchemaContent(
         }
     }
 
-    /** Whether both are the same schema. Equal texts count too, as an upgraded library may compute another identity. */
+    /** Whether both are the same schema, apart from the metadata. Equal texts count too, as an upgraded library may compute another identity. */
     public boolean matches(SchemaContent other, boolean normalize) {
         return (identity.equals(other.identity)
                         || (normalize && normalizedIdentity.equals(other.normalizedIdentity))
@@ -42,7 +62,7 @@ public record SchemaContent(
                 && hasTypeAndReferencesOf(other);
     }
 
-    /** Whether both differ at most in their texts. */
+    /** Whether both differ at most in their texts and their metadata. */
     public boolean hasTypeAndReferencesOf(SchemaContent other) {
         return definition.type().equals(other.definition.type())
                 && referencesByName().equals(other.referencesByName());

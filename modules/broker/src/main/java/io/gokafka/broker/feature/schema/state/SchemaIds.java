@@ -2,6 +2,8 @@ package io.gokafka.broker.feature.schema.state;
 
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaDependency;
+import io.gokafka.api.request.SchemaMetadata;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,9 +13,11 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** What each id means or has meant. For the state's thread. */
+/** What each id and each GUID means or has meant. For the state's thread. */
 public final class SchemaIds {
     /** Beyond this, the lowest retired ids are forgotten. Replicas must agree on the number, so another one needs a new feature level. */
     private static final int MOST_RETIRED = 50_000;
@@ -25,6 +29,13 @@ public final class SchemaIds {
     private final Map<String, NavigableSet<Integer>> byMeaning = new HashMap<>();
 
     private final NavigableMap<Integer, String> retired = new TreeMap<>();
+
+    /** The ids of each GUID, also the retired ids of a stored GUID. An import can give one GUID several ids. */
+    private final Map<UUID, NavigableSet<Integer>> byGuid = new HashMap<>();
+
+    /** A derived GUID needs no entry, as no other schema derives the same GUID. */
+    private final Map<Integer, UUID> retiredGuids = new TreeMap<>();
+
     private SchemaRecord.IdsUsed used = new SchemaRecord.IdsUsed(0, 0, 0);
 
     SchemaIds() {}
@@ -50,6 +61,25 @@ public final class SchemaIds {
         return before == null ? id > used.forgottenUpTo() : before.equals(meaning);
     }
 
+    /** The schemas that have a GUID, the lowest id first. */
+    public List<StoredSchema> withGuid(UUID guid) {
+        return idsOf(guid).flatMap(id -> find(id).stream()).toList();
+    }
+
+    /** An id with which a GUID means or has meant another schema than this one. */
+    public Optional<Integer> otherUseOf(UUID guid, SchemaContent content) {
+        return idsOf(guid)
+                .filter(id -> !find(id).map(stored -> stored.content().matches(content, true)
+                                && (stored.derivedGuid().equals(Optional.of(guid))
+                                        || stored.content().metadata().equals(content.metadata())))
+                        .orElseGet(() -> content.meaning().equals(retired.get(id))))
+                .findFirst();
+    }
+
+    private Stream<Integer> idsOf(UUID guid) {
+        return byGuid.getOrDefault(guid, Collections.emptyNavigableSet()).stream();
+    }
+
     /** The counters. */
     public SchemaRecord.IdsUsed used() {
         return used;
@@ -64,7 +94,8 @@ public final class SchemaIds {
                     .forEach(each -> byName.putIfAbsent(each.reference().name(), each));
             byName.putIfAbsent(
                     references.get(i).name(),
-                    new SchemaDependency(references.get(i), target.id(), target.definition()));
+                    new SchemaDependency(
+                            references.get(i), target.id(), target.definition().withMetadata(SchemaMetadata.NONE)));
         }
         return List.copyOf(byName.values());
     }
@@ -73,30 +104,76 @@ public final class SchemaIds {
         return schemas.size();
     }
 
-    StoredSchema add(int id, SchemaContent content) {
+    StoredSchema add(int id, SchemaContent content, Optional<UUID> guid) {
         String meaning = content.meaning();
         if (schemas.containsKey(id) || !retired.getOrDefault(id, meaning).equals(meaning)) {
             throw new IllegalStateException("a record gives schema id " + id + " a second meaning");
         }
         StoredSchema schema = new StoredSchema(
-                id, content, meaning, dependencies(content.definition().references(), content.referenceIds()));
-        schemas.put(id, schema);
-        retired.remove(id);
-        byMeaning.computeIfAbsent(meaning, _ -> new TreeSet<>()).add(id);
+                id,
+                content,
+                meaning,
+                dependencies(content.definition().references(), content.referenceIds()),
+                guid.isPresent() ? Optional.empty() : Optional.of(content.derivedGuid()),
+                guid);
+        forget(id);
+        put(schema);
         raise(new SchemaRecord.IdsUsed(id, 0, 0));
         return schema;
     }
 
+    /** The schema keeps its place among the schemas. */
+    StoredSchema importGuid(int id, UUID guid, SchemaMetadata metadata) {
+        StoredSchema before = get(id);
+        if (before.storedGuid().isPresent()) {
+            throw new IllegalStateException("a record gives schema id " + id + " a second GUID");
+        }
+        SchemaContent content = before.content().withMetadata(metadata);
+        StoredSchema after = new StoredSchema(
+                id, content, content.meaning(), before.dependencies(), before.derivedGuid(), Optional.of(guid));
+        unlink(byMeaning, before.meaning(), id);
+        put(after);
+        return after;
+    }
+
+    private void put(StoredSchema schema) {
+        schemas.put(schema.id(), schema);
+        link(byMeaning, schema.meaning(), schema.id());
+        schema.guids().forEach(guid -> link(byGuid, guid, schema.id()));
+    }
+
+    private static <K> void link(Map<K, NavigableSet<Integer>> index, K key, int id) {
+        index.computeIfAbsent(key, _ -> new TreeSet<>()).add(id);
+    }
+
+    private static <K> void unlink(Map<K, NavigableSet<Integer>> index, K key, int id) {
+        index.computeIfPresent(key, (_, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids);
+    }
+
     void remove(StoredSchema schema) {
         schemas.remove(schema.id());
-        byMeaning.computeIfPresent(schema.meaning(), (_, ids) -> ids.remove(schema.id()) && ids.isEmpty() ? null : ids);
+        unlink(byMeaning, schema.meaning(), schema.id());
+        schema.guids().forEach(guid -> unlink(byGuid, guid, schema.id()));
+        schema.storedGuid().ifPresent(guid -> retire(schema.id(), guid));
         retire(schema.id(), schema.meaning());
+    }
+
+    void retire(int id, UUID guid) {
+        retiredGuids.put(id, guid);
+        link(byGuid, guid, id);
+    }
+
+    private void forget(int id) {
+        retired.remove(id);
+        Optional.ofNullable(retiredGuids.remove(id)).ifPresent(guid -> unlink(byGuid, guid, id));
     }
 
     void retire(int id, String meaning) {
         retired.put(id, meaning);
         if (retired.size() > MOST_RETIRED) {
-            raise(new SchemaRecord.IdsUsed(0, 0, retired.pollFirstEntry().getKey()));
+            int lowest = retired.firstKey();
+            forget(lowest);
+            raise(new SchemaRecord.IdsUsed(0, 0, lowest));
         }
     }
 
@@ -110,6 +187,17 @@ public final class SchemaIds {
     void describe(Consumer<SchemaRecord> out) {
         out.accept(used);
         retired.forEach((id, meaning) -> out.accept(new SchemaRecord.IdRetired(id, meaning)));
-        schemas.forEach((id, schema) -> out.accept(new SchemaRecord.SchemaAdded(id, schema.content())));
+        retiredGuids.forEach((id, guid) -> out.accept(new SchemaRecord.GuidRetired(id, guid)));
+        schemas.forEach((id, schema) -> {
+            if (schema.derivedGuid().isEmpty()) {
+                out.accept(new SchemaRecord.SchemaAdded(id, schema.content(), schema.storedGuid()));
+                return;
+            }
+            out.accept(new SchemaRecord.SchemaAdded(
+                    id, schema.content().withMetadata(SchemaMetadata.NONE), Optional.empty()));
+            schema.storedGuid()
+                    .ifPresent(guid -> out.accept(new SchemaRecord.GuidImported(
+                            id, guid, schema.content().metadata())));
+        });
     }
 }

@@ -1,12 +1,25 @@
 package io.gokafka.broker.feature.schema.state;
 
+import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaSettings;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /** A change of the registry. A snapshot is a list of the same records. {@link SchemaCodec} has their bytes. */
 public sealed interface SchemaRecord {
-    /** An id gets its meaning. A version with the id follows in the same batch. */
-    record SchemaAdded(int id, SchemaContent content) implements SchemaRecord {}
+    /**
+     * An id gets its meaning. A version with the id follows in the same batch.
+     *
+     * @param guid empty for the derived GUID of a schema without metadata, which needs no feature level
+     */
+    record SchemaAdded(int id, SchemaContent content, Optional<UUID> guid) implements SchemaRecord {}
+
+    /** An import brings the GUID and the metadata of a schema that was added without both. The derived GUID stays valid. */
+    record GuidImported(int id, UUID guid, SchemaMetadata metadata) implements SchemaRecord {}
+
+    /** In a snapshot, behind {@link IdRetired}: the stored GUID of that id. */
+    record GuidRetired(int id, UUID guid) implements SchemaRecord {}
 
     /**
      * A subject gets a version.

@@ -4,6 +4,7 @@ import io.gokafka.api.record.Record;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.feature.contract.SchemaUsage;
@@ -22,8 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -43,14 +46,23 @@ public final class SchemasState implements ReplicatedState {
     private final Map<VersionKey, Set<Integer>> referrers = new HashMap<>();
     private final Set<Integer> unpublished = new HashSet<>();
     private final Map<Integer, DescribeSchema.Result> published = new ConcurrentHashMap<>();
+    private final Set<UUID> unpublishedGuids = new HashSet<>();
+    private final Map<UUID, List<Integer>> publishedGuids = new ConcurrentHashMap<>();
+    private final Supplier<FeatureLevel> level;
     private SchemaIds ids = new SchemaIds();
     private int versionCount;
     private long bytes;
 
-    /** The topic is not created below this level. */
+    /** An empty registry in a cluster whose feature level the supplier tells. */
+    public SchemasState(Supplier<FeatureLevel> level) {
+        this.level = level;
+    }
+
+    /** The topic is not created below {@link FeatureLevel#SCHEMAS}, whatever this broker has replayed of the metadata. */
     @Override
     public FeatureLevel level() {
-        return FeatureLevel.SCHEMAS;
+        FeatureLevel known = level.get();
+        return known.includes(FeatureLevel.SCHEMAS) ? known : FeatureLevel.SCHEMAS;
     }
 
     /** The schemas by id. */
@@ -90,8 +102,15 @@ public final class SchemasState implements ReplicatedState {
     }
 
     /** A schema as of the last {@link #publish}. For any thread; never waits. */
-    public Optional<DescribeSchema.Result> published(int id) {
-        return Optional.ofNullable(published.get(id));
+    public Optional<DescribeSchema.Result> published(SchemaKey key) {
+        if (key.guid().isEmpty()) {
+            return Optional.ofNullable(published.get(key.id()));
+        }
+        return publishedGuids.getOrDefault(key.guid().get(), List.of()).stream()
+                .flatMap(id -> Stream.ofNullable(published.get(id)))
+                .reduce((lowest, other) ->
+                        lowest.withVersions(Stream.concat(lowest.versions().stream(), other.versions().stream())
+                                .toList()));
     }
 
     /** Shows the replayed changes to {@link #published}. An id with many versions is copied once here, and not for each record. */
@@ -105,10 +124,17 @@ public final class SchemasState implements ReplicatedState {
                                             id,
                                             schema.definition(),
                                             schema.dependencies(),
-                                            List.copyOf(versionsOf(id)))),
+                                            List.copyOf(versionsOf(id)),
+                                            Optional.of(schema.guid()))),
                             () -> published.remove(id));
         }
         unpublished.clear();
+        for (UUID guid : unpublishedGuids) {
+            List<Integer> holders =
+                    ids.withGuid(guid).stream().map(StoredSchema::id).toList();
+            publishedGuids.compute(guid, (_, _) -> holders.isEmpty() ? null : holders);
+        }
+        unpublishedGuids.clear();
     }
 
     @Override
@@ -124,6 +150,8 @@ public final class SchemasState implements ReplicatedState {
     private void apply(SchemaRecord record) {
         switch (record) {
             case SchemaRecord.SchemaAdded r -> add(r);
+            case SchemaRecord.GuidImported r -> importGuid(r);
+            case SchemaRecord.GuidRetired r -> ids.retire(r.id(), r.guid());
             case SchemaRecord.VersionAdded r -> add(r);
             case SchemaRecord.VersionsDeleted r ->
                 r.versions().forEach(version -> delete(r.subject(), version, r.permanent()));
@@ -136,22 +164,32 @@ public final class SchemasState implements ReplicatedState {
     }
 
     private void add(SchemaRecord.SchemaAdded added) {
-        StoredSchema schema = ids.add(added.id(), added.content());
+        StoredSchema schema = ids.add(added.id(), added.content(), added.guid());
+        unpublishedGuids.add(schema.guid());
         referencesOf(schema)
                 .forEach(target ->
                         referrers.computeIfAbsent(target, _ -> new TreeSet<>()).add(schema.id()));
         bytes += StoredSchema.bytesOf(schema.definition(), schema.dependencies().size());
     }
 
+    private void importGuid(SchemaRecord.GuidImported imported) {
+        StoredSchema schema = ids.importGuid(imported.id(), imported.guid(), imported.metadata());
+        bytes += StoredSchema.bytesOf(imported.metadata());
+        unpublishedGuids.add(imported.guid());
+        for (SchemaVersion old : List.copyOf(versionsOf(schema.id()))) {
+            put(
+                    subject(old.subject()).orElseThrow(),
+                    schema.asVersion(old.subject(), old.version(), old.deleted(), old.registeredAt()));
+        }
+    }
+
     private void add(SchemaRecord.VersionAdded added) {
-        String type = ids.get(added.id()).definition().type();
+        StoredSchema schema = ids.get(added.id());
         Subject subject = subjects.computeIfAbsent(added.subject(), _ -> new Subject());
         if (subject.versions().containsKey(added.version())) {
             throw new IllegalStateException("a record adds version " + added.version() + " of a subject a second time");
         }
-        put(
-                subject,
-                new SchemaVersion(added.subject(), added.version(), added.id(), type, false, added.registeredAt()));
+        put(subject, schema.asVersion(added.subject(), added.version(), false, added.registeredAt()));
         versionCount++;
         bytes += StoredSchema.bytesOf(added.subject());
     }
@@ -172,7 +210,7 @@ public final class SchemasState implements ReplicatedState {
         SchemaVersion old = Objects.requireNonNull(
                 subject.versions().get(number), "a record deletes a version that does not exist");
         if (!permanent) {
-            put(subject, new SchemaVersion(name, number, old.id(), old.type(), true, old.registeredAt()));
+            put(subject, ids.get(old.id()).asVersion(name, number, true, old.registeredAt()));
             return;
         }
         subject.remove(number);
@@ -191,6 +229,7 @@ public final class SchemasState implements ReplicatedState {
     private void remove(StoredSchema schema) {
         versionsById.remove(schema.id());
         ids.remove(schema);
+        schema.guids().forEach(unpublishedGuids::add);
         referencesOf(schema)
                 .forEach(target -> referrers.computeIfPresent(
                         target, (_, users) -> users.remove(schema.id()) && users.isEmpty() ? null : users));
@@ -237,6 +276,7 @@ public final class SchemasState implements ReplicatedState {
     @Override
     public void restore(byte[] image) {
         unpublished.addAll(published.keySet());
+        unpublishedGuids.addAll(publishedGuids.keySet());
         ids = new SchemaIds();
         subjects.clear();
         settings.clear();

@@ -1,0 +1,63 @@
+package io.gokafka.api.request;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.UUID;
+
+/** Derives a schema's GUID: a UUID of version 8 from a SHA-256 digest (RFC 9562, appendix B.2). Each part enters with its length. */
+final class SchemaGuid {
+    private final MessageDigest digest;
+
+    private SchemaGuid() {
+        try {
+            digest = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /** The ids count, because a deleted subject's name and version can come back with another schema. */
+    static UUID of(SchemaDefinition schema, List<Integer> referenceIds) {
+        if (referenceIds.size() != schema.references().size()) {
+            throw new IllegalArgumentException(
+                    "the schema has " + schema.references().size() + " references, and " + referenceIds.size()
+                            + " ids were given: give one id for each reference");
+        }
+        SchemaGuid all =
+                new SchemaGuid().text(schema.type()).text(schema.text()).number(referenceIds.size());
+        for (int i = 0; i < referenceIds.size(); i++) {
+            SchemaDefinition.Reference reference = schema.references().get(i);
+            all.text(reference.name())
+                    .text(reference.subject())
+                    .number(reference.version())
+                    .number(referenceIds.get(i));
+        }
+        SchemaMetadata metadata = schema.metadata();
+        all.number(metadata.properties().size());
+        metadata.properties().forEach((name, value) -> all.text(name).text(value));
+        all.number(metadata.tags().size());
+        metadata.tags().forEach(tagged -> all.text(tagged.path()).texts(tagged.tags()));
+        ByteBuffer bits = ByteBuffer.wrap(all.texts(metadata.sensitive()).digest.digest());
+        return new UUID((bits.getLong() & ~0xf000L) | 0x8000L, (bits.getLong() & ~(3L << 62)) | (1L << 63));
+    }
+
+    private SchemaGuid number(int number) {
+        digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
+        return this;
+    }
+
+    private SchemaGuid text(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        number(bytes.length).digest.update(bytes);
+        return this;
+    }
+
+    private SchemaGuid texts(List<String> texts) {
+        number(texts.size());
+        texts.forEach(this::text);
+        return this;
+    }
+}

@@ -1,0 +1,93 @@
+package io.gokafka.broker.feature.schema.decision;
+
+import io.gokafka.api.request.RegisterSchema;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaMetadata;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.broker.feature.schema.state.SchemaContent;
+import io.gokafka.broker.feature.schema.state.SchemaRecord;
+import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.feature.schema.state.StoredSchema;
+import io.gokafka.broker.state.FeatureLevel;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The schema that a new version points to.
+ *
+ * @param schema as it is stored once the records are replayed
+ * @param records add the schema or its GUID; empty when the registry has both
+ * @param bytes what the records count against the registry's bound
+ */
+record SchemaEntry(int id, SchemaDefinition schema, UUID guid, List<SchemaRecord> records, long bytes) {
+    /** What needs {@link FeatureLevel#STANDBY}. */
+    private static final String PURPOSE = "imported GUIDs and metadata of schemas";
+
+    static SchemaEntry of(StoredSchema stored) {
+        return new SchemaEntry(stored.id(), stored.definition(), stored.guid(), List.of(), 0);
+    }
+
+    /**
+     * A schema for an id that has none.
+     *
+     * @param given the GUID of an import
+     */
+    static SchemaEntry added(SchemasState state, int id, SchemaContent content, Optional<UUID> given) {
+        UUID derived = content.derivedGuid();
+        UUID guid = given.orElse(derived);
+        checkUnused(state, guid, content);
+        Optional<UUID> stored = Optional.of(guid)
+                .filter(_ -> !guid.equals(derived) || !content.metadata().isEmpty());
+        stored.ifPresent(_ -> state.level().require(FeatureLevel.STANDBY, PURPOSE));
+        int dependencies = state.ids()
+                .dependencies(content.definition().references(), content.referenceIds())
+                .size();
+        return new SchemaEntry(
+                id,
+                content.definition(),
+                guid,
+                List.of(new SchemaRecord.SchemaAdded(id, content, stored)),
+                StoredSchema.bytesOf(content.definition(), dependencies));
+    }
+
+    /** A stored schema that an import brings again. An earlier import may have left the GUID and the metadata out, and both are then added. */
+    static SchemaEntry importedAgain(
+            SchemasState state, StoredSchema stored, SchemaMetadata metadata, Optional<UUID> given) {
+        boolean hasMetadata =
+                metadata.isEmpty() || metadata.equals(stored.content().metadata());
+        if (hasMetadata && given.stream().allMatch(guid -> stored.guids().anyMatch(guid::equals))) {
+            return of(stored);
+        }
+        if (stored.storedGuid().isPresent()) {
+            throw Registration.notPermitted("the id " + stored.id() + " has "
+                    + (hasMetadata ? "the GUID " + stored.guid() : "other metadata")
+                    + " here, and an id never changes its meaning");
+        }
+        SchemaContent content = stored.content().withMetadata(metadata);
+        UUID guid = given.orElseGet(content::derivedGuid);
+        checkUnused(state, guid, content);
+        state.level().require(FeatureLevel.STANDBY, PURPOSE);
+        return new SchemaEntry(
+                stored.id(),
+                content.definition(),
+                guid,
+                List.of(new SchemaRecord.GuidImported(stored.id(), guid, metadata)),
+                StoredSchema.bytesOf(metadata));
+    }
+
+    private static void checkUnused(SchemasState state, UUID guid, SchemaContent content) {
+        state.ids().otherUseOf(guid, content).ifPresent(other -> {
+            throw Registration.notPermitted("the GUID " + guid + " is taken by another schema, which has or had the id "
+                    + other + ", and a GUID never changes its meaning");
+        });
+    }
+
+    /** The answer to a registration that has this schema as a version. */
+    RegisterSchema.Result asResult(String subject, int version, boolean deleted, long registeredAt, boolean created) {
+        return new RegisterSchema.Result(
+                new SchemaVersion(subject, version, id, schema.type(), deleted, registeredAt, Optional.of(guid)),
+                schema,
+                created);
+    }
+}
