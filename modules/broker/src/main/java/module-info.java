@@ -13,6 +13,7 @@ module io.gokafka.broker {
     requires io.gokafka.console;
     requires java.logging;
     requires java.management;
+    requires java.net.http; // the schema registry beside a link's source
     requires jdk.management; // spare carriers while the disk is stalled
     requires org.eclipse.jetty.server; // the HTTP port
     requires static org.jspecify;
@@ -21,6 +22,8 @@ module io.gokafka.broker {
     exports io.gokafka.broker.config;
     exports io.gokafka.broker.offline;
     exports io.gokafka.broker.plugin;
+    exports io.gokafka.broker.registry to
+            io.gokafka.cli;
     exports io.gokafka.broker.search to
             io.gokafka.cli;
 

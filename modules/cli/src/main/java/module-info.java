@@ -11,7 +11,6 @@ module io.gokafka.cli {
     requires io.gokafka.client;
     requires java.logging;
     requires java.management;
-    requires java.net.http; // schemas import
     requires jdk.management;
     requires jcommander;
     requires static org.jspecify;

@@ -1,6 +1,4 @@
 package io.gokafka.distribution.kafka;
-import io.gokafka.tck.Await;
-import java.time.Duration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,6 +15,8 @@ import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.QueueConfig;
 import io.gokafka.client.QueueConsumer;
+import io.gokafka.distribution.Await;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,7 +109,7 @@ class DeadLetterRightsIT {
                 assertTrue(worker.receive(Kafka.PATIENCE).isPresent(), "as in Kafka, a worker needs no right there");
             }
             cluster.gokafka("acls", "deny", user, "--topic", letters, "--operation", "write");
-            Await.until("the worker is refused", () -> isRefused(client, group, own));
+            Await.until("the worker is refused", Duration.ofSeconds(30), () -> isRefused(client, group, own));
         }
     }
 

@@ -12,12 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** A source that Kafka's own clients fill, and that the plugin {@code kafka} reads. */
 final class FilledByClients implements SourceCluster, AutoCloseable {
@@ -91,6 +94,24 @@ final class FilledByClients implements SourceCluster, AutoCloseable {
         Kafka.get(admin.alterConsumerGroupOffsets(
                         group, Map.of(kafkas(partition), new OffsetAndMetadata(offset, metadata)))
                 .all());
+    }
+
+    @Override
+    public boolean createQueue(String group, TopicPartition partition, long start, Map<String, String> settings) {
+        if (!Kafka.get(admin.describeFeatures().featureMetadata())
+                .finalizedFeatures()
+                .containsKey("share.version")) {
+            return false;
+        }
+        List<AlterConfigOp> changes = settings.entrySet().stream()
+                .map(each ->
+                        new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET))
+                .toList();
+        Kafka.get(admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), changes))
+                .all());
+        Kafka.get(admin.alterShareGroupOffsets(group, Map.of(kafkas(partition), start))
+                .all());
+        return true;
     }
 
     private static org.apache.kafka.common.TopicPartition kafkas(TopicPartition partition) {

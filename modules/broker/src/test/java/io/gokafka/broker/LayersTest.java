@@ -34,9 +34,10 @@ final class LayersTest {
     /** The layers of the broker module from the bottom up, by the packages directly below {@link #BROKER}. */
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("codec", "config", "datadir", "dynamic", "plugin", "search", "text", "thread", "topic"),
-            Set.of("compaction", "disk", "identity", "partition", "state"),
+            Set.of("compaction", "disk", "identity", "partition", "registry", "state"),
             Set.of("hosting", "metadata", "offline", "peer"),
             Set.of("http", "request", "security"),
+            Set.of("transfer"),
             Set.of("extension"),
             Set.of("coordinator"),
             Set.of("feature"));

@@ -14,6 +14,7 @@ import io.gokafka.api.request.LinkSummary;
 import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.SourceContact;
 import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.api.request.VerifyLink;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -28,7 +29,8 @@ class LinkCommandsTest {
 
     private final FakeCluster cluster = new FakeCluster()
             .answering(AlterLink.class, _ -> new AlterLink.Result())
-            .answering(PromoteTopics.class, _ -> new PromoteTopics.Result(List.of("orders")));
+            .answering(PromoteTopics.class, _ -> new PromoteTopics.Result(List.of("orders")))
+            .answering(VerifyLink.class, _ -> verified(10));
 
     @Test
     void aCheckShowsThePlanAndFailsAtAnObstacle() {
@@ -43,7 +45,7 @@ class LinkCommandsTest {
                 TOPIC   PARTITIONS  OFFSETS  SIZE
                 orders           3    1,200  2.5 MB
 
-                To copy: 1 topic (2.5 MB for each replica), the offsets of 1 group, 0 ACLs, 0 quotas.
+                To copy: 1 topic (2.5 MB for each replica), the offsets of 1 group, 0 queues, 0 schema versions, 0 ACLs, 0 quotas.
 
                 In the way:
                 - It exists.
@@ -120,18 +122,39 @@ class LinkCommandsTest {
     void whatIsNotBeingCopiedFailsTheVerification() {
         cluster.withTopic("orders", 1)
                 .answering(VerifyCopy.class, _ -> new VerifyCopy.Result(10, true, 0, 0, 0, Optional.empty()))
-                .answering(
-                        DescribeLinks.class,
-                        _ -> link(topic("orders", State.COPYING, "", CopyStatus.State.COPYING), notCopied("users")));
+                .answering(DescribeLinks.class, _ -> link(State.COPYING, "", CopyStatus.State.COPYING));
+        Shell.Result whole = run("links verify old");
+        assertTrue(whole.out().contains("Compared: 1 queue.") && whole.err().contains("Passwords"), whole::toString);
+        assertEquals(0, whole.code());
+
+        cluster.answering(VerifyLink.class, _ -> verified(10, "Positions of queues differ: mailer."));
         Shell.Result missing = run("links verify old");
-        assertTrue(missing.err().contains("topic users is not copied: it exists here"), missing.err());
+        assertTrue(missing.err().contains("queues differ: mailer"), missing.err());
         assertEquals(1, missing.code());
-        assertEquals(0, run("links verify old --topics orders").code());
+
+        cluster.answering(VerifyLink.class, _ -> verified(12));
+        Shell.Result behind = run("links verify old --deadline 1ms");
+        assertTrue(behind.err().contains("orders-0 lacks 2 offsets"), behind.err());
+        assertEquals(1, behind.code());
 
         cluster.answering(DescribeLinks.class, _ -> link(State.COPYING, "", CopyStatus.State.STOPPED));
         Shell.Result stopped = run("links verify old");
         assertTrue(stopped.err().contains("orders-0 has stopped"), stopped.err());
         assertEquals(1, stopped.code());
+    }
+
+    @Test
+    void aPromotionEndsAtItsDeadlineAndFailsAtALossThatNobodyHasAccepted() {
+        cluster.answering(DescribeLinks.class, _ -> link(State.PROMOTING, "waits", CopyStatus.State.COPYING));
+        Shell.Result late = run("links promote old --topics orders --deadline 1ms");
+        assertTrue(late.err().contains("deadline") && late.err().contains("--cancel"), late.err());
+        assertEquals(1, late.code());
+
+        cluster.answering(
+                DescribeLinks.class,
+                _ -> link(new DescribeLinks.Topic("orders", State.PROMOTED, 1, "Lost: 2 offsets.", List.of(), true)));
+        assertEquals(1, run("links promote old --topics orders").code());
+        assertEquals(0, run("links promote old --topics orders --force").code());
     }
 
     @Test
@@ -156,6 +179,15 @@ class LinkCommandsTest {
                 "promote old --topics a --force --cancel")) {
             assertEquals(2, run("links " + words).code(), words);
         }
+    }
+
+    private static VerifyLink.Result verified(long end, String... missing) {
+        return new VerifyLink.Result(
+                List.of(new VerifyLink.End("orders", 0, end)),
+                0,
+                List.of("1 queue"),
+                List.of(missing),
+                List.of("Passwords are not copied."));
     }
 
     private static DescribeLinks.Result link(State state, String note, CopyStatus.State partition) {

@@ -14,6 +14,7 @@ import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.SourceContact;
 import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.api.request.VerifyLink;
 import io.gokafka.client.cluster.Caller;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +120,11 @@ public final class Links {
                     step.difference());
         }
         return sum;
+    }
+
+    /** Compares groups, queues, schemas, ACLs and quotas with the source, for the topics that match some patterns; see {@link VerifyLink}. */
+    public VerifyLink.Result verify(String name, List<String> topics) {
+        return caller.askPatiently(new VerifyLink(name, topics), _ -> Optional.empty());
     }
 
     /** Deletes a link; see {@link DeleteLink}. */

@@ -43,7 +43,7 @@ public final class RegistryConfigFile {
         return tls.withPassword(login.get().substring(0, colon), login.get().substring(colon + 1));
     }
 
-    private static KafkaProperties withoutPrefix(KafkaProperties all) {
+    static KafkaProperties withoutPrefix(KafkaProperties all) {
         Properties values = new Properties();
         values.putAll(all.values());
         for (String name : all.values().stringPropertyNames()) {

@@ -1,6 +1,7 @@
 package io.gokafka.client;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.SourceContact;
 import io.gokafka.api.source.SourceSettings;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -44,6 +45,25 @@ public final class SourceConfigFile {
             addTls(properties, values);
         }
         return new SourceSettings(values);
+    }
+
+    /**
+     * Reads how a link logs in to the registry beside its source, as {@link RegistryConfigFile#read} does. Add the result and
+     * {@link SourceContact#REGISTRY_URL} to the settings of the source.
+     *
+     * @throws ConfigException when the file, or a file that it names, cannot be used; the message quotes no secret
+     */
+    public static Map<String, String> readRegistry(Path file) {
+        KafkaProperties properties = RegistryConfigFile.withoutPrefix(KafkaProperties.read(file));
+        Map<String, String> values = new HashMap<>();
+        for (String key : List.of("basic.auth.user.info", "bearer.auth.token")) {
+            properties.get(key).ifPresent(value -> values.put(key, value));
+        }
+        addTls(properties, values);
+        values.remove(HOST_CHECK);
+        Map<String, String> prefixed = new HashMap<>();
+        values.forEach((key, value) -> prefixed.put(SourceContact.REGISTRY_PREFIX + key, value));
+        return prefixed;
     }
 
     private static void addLogin(KafkaProperties properties, Map<String, String> values) {

@@ -23,6 +23,8 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
      * @param users the users who have a password at the source and none here. A link cannot copy passwords
      * @param notes what would be left out, each in a sentence or two
      * @param obstacles why the link cannot be created, each in a sentence or two
+     * @param queues how many share groups have start offsets in these topics
+     * @param schemas how many versions of schemas the source has
      */
     public record Result(
             String sourceClusterId,
@@ -32,8 +34,23 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
             int quotas,
             List<String> users,
             List<String> notes,
-            List<String> obstacles)
+            List<String> obstacles,
+            int queues,
+            int schemas)
             implements Response {
+        /** Without queues and schemas. */
+        public Result(
+                String sourceClusterId,
+                List<Topic> topics,
+                int groups,
+                int acls,
+                int quotas,
+                List<String> users,
+                List<String> notes,
+                List<String> obstacles) {
+            this(sourceClusterId, topics, groups, acls, quotas, users, notes, obstacles, 0, 0);
+        }
+
         public Result {
             topics = List.copyOf(topics);
             users = List.copyOf(users);

@@ -27,11 +27,23 @@ public record DescribeLinks(Optional<String> name) implements Request<DescribeLi
      *
      * @param rateLimit in bytes a second; 0 for no limit
      * @param topics sorted by name; topics that an ACL denies to the client are left out
+     * @param notCopied what the link leaves out, and what this cluster keeps of its own, each in a sentence or two
      */
     public record Link(
-            LinkSummary summary, String sourceClusterId, LinkScope scope, long rateLimit, List<Topic> topics) {
+            LinkSummary summary,
+            String sourceClusterId,
+            LinkScope scope,
+            long rateLimit,
+            List<Topic> topics,
+            List<String> notCopied) {
         public Link {
             topics = List.copyOf(topics);
+            notCopied = List.copyOf(notCopied);
+        }
+
+        /** Without notes. */
+        public Link(LinkSummary summary, String sourceClusterId, LinkScope scope, long rateLimit, List<Topic> topics) {
+            this(summary, sourceClusterId, scope, rateLimit, topics, List.of());
         }
     }
 
@@ -52,10 +64,22 @@ public record DescribeLinks(Optional<String> name) implements Request<DescribeLi
      *
      * @param note for people: why the topic is not copied or followed, what its promotion waits for, or what its promotion has lost; or empty
      * @param partitions those of a copy whose leaders have answered
+     * @param needsOperator whether the topic's promotion cannot end by itself, or a promoted topic lacks something that the source has
      */
-    public record Topic(String name, State state, int partitionCount, String note, List<CopyStatus> partitions) {
+    public record Topic(
+            String name,
+            State state,
+            int partitionCount,
+            String note,
+            List<CopyStatus> partitions,
+            boolean needsOperator) {
         public Topic {
             partitions = List.copyOf(partitions);
+        }
+
+        /** Of a topic that needs no operator. */
+        public Topic(String name, State state, int partitionCount, String note, List<CopyStatus> partitions) {
+            this(name, state, partitionCount, note, partitions, false);
         }
 
         /** The sum of the partitions' lags; empty unless all are known. */

@@ -8,5 +8,7 @@ public enum Isolation {
      * Records up to the last stable offset, which is the first offset of the oldest open transaction, or the high watermark. The answer names
      * the aborted transactions whose records are among them: the reader passes over those.
      */
-    READ_COMMITTED
+    READ_COMMITTED,
+    /** As {@link #READ_UNCOMMITTED}, and also the records that the topic's delay holds back. For copies of a topic; earlier versions refuse it. */
+    READ_DELAYED
 }

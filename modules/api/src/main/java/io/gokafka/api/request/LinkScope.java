@@ -7,8 +7,9 @@ import java.util.List;
  *
  * @param topics patterns of the topics; 1 to 1,000
  * @param excludedTopics patterns of the topics that are left out
- * @param groups patterns of the consumer groups whose offsets are copied; empty for no group
+ * @param groups patterns of the consumer groups and share groups whose offsets and settings are copied; empty for no group
  * @param replicationFactor of new copies; 0 for the brokers' default
+ * @param skipsSchemas whether the source's schemas are left out. Needs feature level 13
  */
 public record LinkScope(
         List<String> topics,
@@ -16,14 +17,26 @@ public record LinkScope(
         List<String> groups,
         boolean copiesAcls,
         boolean copiesQuotas,
-        int replicationFactor) {
+        int replicationFactor,
+        boolean skipsSchemas) {
     public LinkScope {
         topics = List.copyOf(topics);
         excludedTopics = List.copyOf(excludedTopics);
         groups = List.copyOf(groups);
     }
 
-    /** These topics with the offsets of all groups, and without ACLs and quotas. */
+    /** With the source's schemas. */
+    public LinkScope(
+            List<String> topics,
+            List<String> excludedTopics,
+            List<String> groups,
+            boolean copiesAcls,
+            boolean copiesQuotas,
+            int replicationFactor) {
+        this(topics, excludedTopics, groups, copiesAcls, copiesQuotas, replicationFactor, false);
+    }
+
+    /** These topics with all groups and schemas, and without ACLs and quotas. */
     public static LinkScope ofTopics(String... patterns) {
         return new LinkScope(List.of(patterns), List.of(), List.of("*"), false, false, 0);
     }

@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * Begins to turn copies into ordinary topics, or cancels that. The cluster completes a promotion by itself, whichever broker dies;
- * {@link DescribeLinks} shows how far it is. Fails with {@code UNKNOWN_LINK}, or with {@code INVALID_REQUEST} when a pattern matches no topic.
+ * {@link DescribeLinks} shows how far it is. The topics of one request are promoted all or none, and are cancelled together.
+ * Fails with {@code UNKNOWN_LINK}; or with {@code INVALID_REQUEST} when a pattern matches no topic, or a matching topic cannot catch up.
  *
  * @param topics patterns of the link's topics, in which {@code *} stands for any characters; at least one
  */

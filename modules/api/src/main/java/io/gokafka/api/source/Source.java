@@ -1,5 +1,7 @@
 package io.gokafka.api.source;
 
+import java.util.Optional;
+
 /**
  * The connections to one source cluster. No method of a source or of its ports changes the source cluster, or makes it create a topic.
  *
@@ -20,6 +22,15 @@ public interface Source extends AutoCloseable {
 
     /** The ACLs, quotas and users. */
     SourceAccess access();
+
+    /**
+     * A part of the state of a gokafka cluster, as {@link io.gokafka.api.request.ExportState} describes it.
+     *
+     * @return empty when the source is of another product, or of a version that does not export this kind
+     */
+    default Optional<byte[]> export(String kind, String part) {
+        return Optional.empty();
+    }
 
     /** Closes all connections, including those of readers. Calls that are under way fail with {@link SourceException.NoAnswer}. */
     @Override

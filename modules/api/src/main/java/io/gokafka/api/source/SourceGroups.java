@@ -5,8 +5,9 @@ import io.gokafka.api.request.CommittedOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
-/** The consumer groups of a {@link Source}. */
+/** The consumer groups and share groups of a {@link Source}. The default methods are those of a source without share groups and group settings. */
 public interface SourceGroups {
     /**
      * The consumer groups that the link's user may describe, by id. Never a part of the list.
@@ -17,7 +18,7 @@ public interface SourceGroups {
 
     /**
      * The committed offsets of groups, without leader epochs and commit times. The result has an entry for each group; an unknown group has no
-     * offsets.
+     * offsets. A link deletes the offsets that it has copied from such a group, so a group that the link's user may not describe must fail.
      */
     Map<String, Outcome<Map<TopicPartition, CommittedOffset>>> offsets(Collection<String> groups);
 
@@ -27,6 +28,26 @@ public interface SourceGroups {
      */
     Map<String, Outcome<Map<TopicPartition, CommittedOffset>>> stableOffsets(
             Collection<String> groups, Collection<String> topics);
+
+    /** The share groups that the link's user may describe, by id. Never a part of the list. */
+    default List<Group> shareGroups() {
+        return List.of();
+    }
+
+    /** For each partition that a share group has used, the first offset that is not finished. The result is as that of {@link #offsets}. */
+    default Map<String, Outcome<Map<TopicPartition, Long>>> startOffsets(Collection<String> groups) {
+        return groups.stream().distinct().collect(Collectors.toMap(id -> id, _ -> new Outcome.Answered<>(Map.of())));
+    }
+
+    /** The ids of the groups that have settings of their own. Such a group need not exist yet. */
+    default List<String> configured() {
+        return List.of();
+    }
+
+    /** The settings that are set on groups themselves, under Kafka's names. The result has an entry for each group. */
+    default Map<String, Outcome<Map<String, String>>> settings(Collection<String> groups) {
+        return groups.stream().distinct().collect(Collectors.toMap(id -> id, _ -> new Outcome.Answered<>(Map.of())));
+    }
 
     /** A group, and whether it has members now. */
     record Group(String id, boolean hasMembers) {}

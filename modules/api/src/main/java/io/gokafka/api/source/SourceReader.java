@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Reads batches of many partitions, up to their high watermarks, with aborted and open transactions and with markers.
+ * Reads batches of many partitions, up to their high watermarks, with aborted and open transactions, with markers, and with delayed records.
  *
  * <p><b>What the caller may assume.</b> A reader gives batches only when they continue the caller's copy. The reader checks the topic's id
  * and, after each change of the source's leader, the end of {@link Position#lastEpoch()}. <b>Threading.</b> One thread at a time calls

@@ -37,6 +37,15 @@ public final class ImageTopics implements TopicView {
     }
 
     @Override
+    public boolean isCopy(String topic) {
+        ClusterImage image = images.get().image();
+        return !image.links().copies().isEmpty()
+                && image.topic(topic)
+                        .filter(found -> image.links().isReadOnly(found.id()))
+                        .isPresent();
+    }
+
+    @Override
     public boolean isGone(TopicMark topic) {
         IndexedImage latest = images.get();
         return latest.index() >= topic.index() && !latest.image().topicNames().containsKey(topic.id());

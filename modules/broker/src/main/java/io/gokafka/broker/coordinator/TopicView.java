@@ -22,4 +22,9 @@ public interface TopicView {
 
     /** The names of all topics; the very same object as long as no topic has changed, so that asking is cheap. */
     Set<String> names();
+
+    /** Whether a topic is a read-only copy of a link. */
+    default boolean isCopy(String topic) {
+        return false;
+    }
 }

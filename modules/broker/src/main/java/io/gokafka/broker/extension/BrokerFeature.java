@@ -8,6 +8,7 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.transfer.FeatureState;
 import java.util.List;
 
 /**
@@ -24,6 +25,12 @@ public interface BrokerFeature {
 
     /** Adds the rights that each of the feature's requests needs. A broker with security or an audit log refuses a request without a rule. */
     default void addRules(FeatureRules rules) {}
+
+    /**
+     * What of the feature's state goes to another cluster, and what stays behind. There is no default, so that no feature is forgotten in a
+     * move or a failover.
+     */
+    FeatureState state();
 
     /**
      * Makes the feature for one broker, before the broker listens or joins a cluster. Opens nothing and starts no thread.

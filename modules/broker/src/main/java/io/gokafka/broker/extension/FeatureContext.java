@@ -5,6 +5,7 @@ import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicCreation;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.PortableStates;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ import java.util.Set;
  */
 public final class FeatureContext {
     private final KernelServices kernel;
+    private final PortableStates states;
     private final List<Worker> jobs = new ArrayList<>();
     private final List<HttpRoutes> routes = new ArrayList<>();
     private final Map<Class<?>, Object> services = new HashMap<>();
@@ -28,6 +30,7 @@ public final class FeatureContext {
     /** An empty context. */
     public FeatureContext(KernelServices kernel) {
         this.kernel = kernel;
+        this.states = new PortableStates(kernel);
     }
 
     /** The parts of the kernel. A feature may keep them. */
@@ -38,6 +41,11 @@ public final class FeatureContext {
     /** Takes the handlers of the feature's requests. */
     public RequestRouter requests() {
         return kernel.router();
+    }
+
+    /** Takes the feature's portable state, and has that of the kernel and of the other features. A feature may keep this object. */
+    public PortableStates states() {
+        return states;
     }
 
     /** Adds an internal topic. The topic is created when {@link TopicCreation#ensureInternal} first asks for it. */

@@ -8,19 +8,24 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.HttpPort;
+import io.gokafka.broker.transfer.FeatureState;
 import java.util.List;
 import java.util.function.BiFunction;
 
 /** The features of one broker. Passes each call on to all of them, in the order of the list. */
-record FeatureList(List<BrokerFeature.Instance> instances) implements BrokerFeature.Instance {
+record FeatureList(List<BrokerFeature.Instance> instances, List<FeatureState> states)
+        implements BrokerFeature.Instance {
     static FeatureList create(List<BrokerFeature> features, Settings settings, TopicDirectory topics) {
-        return new FeatureList(features.stream()
-                .map(feature -> feature.create(settings, topics))
-                .toList());
+        return new FeatureList(
+                features.stream()
+                        .map(feature -> feature.create(settings, topics))
+                        .toList(),
+                features.stream().map(BrokerFeature::state).toList());
     }
 
     @Override
     public void install(FeatureContext context) {
+        states.forEach(context.states()::declare);
         instances.forEach(feature -> feature.install(context));
     }
 

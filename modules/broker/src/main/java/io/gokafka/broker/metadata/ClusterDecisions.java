@@ -170,7 +170,7 @@ final class ClusterDecisions {
 
     /** Gives a block of {@link #PRODUCER_IDS} producer ids away; answers the first of them. */
     static Decision<InitProducer.Result> takeProducerIds(ClusterState state) {
-        long first = state.view().nextProducerId();
+        long first = ProducerIdRanges.next(state.view());
         return decision(
                 List.of(new ProducerIdsTaken(first + PRODUCER_IDS)),
                 new InitProducer.Result(first, (short) 0, PRODUCER_IDS));

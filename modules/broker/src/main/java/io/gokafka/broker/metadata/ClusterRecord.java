@@ -219,6 +219,18 @@ public sealed interface ClusterRecord {
     record LinkSet(UUID id, String name, LinkSource source, LinkScope scope, boolean isPaused, long bytesPerSecond)
             implements LinkRecord {}
 
+    /**
+     * A link remembers what it has copied, and forgets what it has deleted.
+     *
+     * @param kind the kind of state that the marks stand for
+     */
+    record MarksChanged(UUID link, String kind, List<String> added, List<String> removed) implements LinkRecord {
+        public MarksChanged {
+            added = List.copyOf(added);
+            removed = List.copyOf(removed);
+        }
+    }
+
     /** A link is deleted. Its copies are promoted, or are deleted earlier in the same batch. */
     record LinkDeleted(UUID id) implements LinkRecord {}
 
@@ -232,7 +244,8 @@ public sealed interface ClusterRecord {
      * @param sourceTopic the topic's id at the source; empty when the source has no topic ids
      * @param resumes how often an operator has told the stopped partitions to try again
      * @param acceptedGaps by partition, the offset below which an operator has accepted that records are missing
-     * @param outcome what a promotion has lost or left out, in words; empty when there is nothing to say
+     * @param outcome what a promotion has lost or left out, in words; empty when there is nothing to say. In {@link CopyState#CATCHING_UP}
+     *     it is the id of the promotion, which the topics of one command share
      */
     record CopySet(
             UUID topic,
@@ -255,7 +268,12 @@ public sealed interface ClusterRecord {
 
         /** The same copy in another state. */
         public CopySet withState(CopyState next) {
-            return new CopySet(topic, name, link, sourceTopic, next, resumes, acceptedGaps, outcome);
+            return withState(next, outcome);
+        }
+
+        /** The same copy in another state, with another outcome. */
+        public CopySet withState(CopyState next, String text) {
+            return new CopySet(topic, name, link, sourceTopic, next, resumes, acceptedGaps, text);
         }
     }
 

@@ -198,7 +198,9 @@ final class ClusterRecordCodec {
             case PINS_SET -> BalanceCodec.readPins(in);
             case DRAIN_SET -> BalanceCodec.readDrain(in);
             case LOSS_SET -> BalanceCodec.readLoss(in);
-            case LINK_SET -> LinksCodec.readLink(in);
+            case LINK_SET -> LinksCodec.readLink(in, false);
+            case LINK_SET_V2 -> LinksCodec.readLink(in, true);
+            case MARKS_CHANGED -> LinksCodec.readMarks(in);
             case LINK_DELETED -> new ClusterRecord.LinkDeleted(readUuid(in));
             case COPY_SET -> LinksCodec.readCopy(in);
             case ACLS_CHANGED -> SecurityCodec.readAcls(in);

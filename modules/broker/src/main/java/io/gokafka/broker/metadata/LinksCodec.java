@@ -35,7 +35,14 @@ final class LinksCodec {
                 writeScope(out, r.scope());
                 out.writeBoolean(r.isPaused());
                 out.writeLong(r.bytesPerSecond());
-                yield RecordKind.LINK_SET;
+                yield r.scope().skipsSchemas() ? RecordKind.LINK_SET_V2 : RecordKind.LINK_SET;
+            }
+            case ClusterRecord.MarksChanged r -> {
+                writeUuid(out, r.link());
+                out.writeUTF(r.kind());
+                writeTexts(out, r.added());
+                writeTexts(out, r.removed());
+                yield RecordKind.MARKS_CHANGED;
             }
             case LinkDeleted r -> {
                 writeUuid(out, r.id());
@@ -48,8 +55,18 @@ final class LinksCodec {
         };
     }
 
-    static LinkSet readLink(DataInputStream in) throws IOException {
-        return new LinkSet(readUuid(in), in.readUTF(), readSource(in), readScope(in), in.readBoolean(), in.readLong());
+    static LinkSet readLink(DataInputStream in, boolean skipsSchemas) throws IOException {
+        return new LinkSet(
+                readUuid(in),
+                in.readUTF(),
+                readSource(in),
+                readScope(in, skipsSchemas),
+                in.readBoolean(),
+                in.readLong());
+    }
+
+    static ClusterRecord.MarksChanged readMarks(DataInputStream in) throws IOException {
+        return new ClusterRecord.MarksChanged(readUuid(in), in.readUTF(), readTexts(in), readTexts(in));
     }
 
     private static void writeCopy(DataOutputStream out, CopySet copy) throws IOException {
@@ -113,9 +130,15 @@ final class LinksCodec {
         out.writeInt(scope.replicationFactor());
     }
 
-    private static LinkScope readScope(DataInputStream in) throws IOException {
+    private static LinkScope readScope(DataInputStream in, boolean skipsSchemas) throws IOException {
         return new LinkScope(
-                readTexts(in), readTexts(in), readTexts(in), in.readBoolean(), in.readBoolean(), in.readInt());
+                readTexts(in),
+                readTexts(in),
+                readTexts(in),
+                in.readBoolean(),
+                in.readBoolean(),
+                in.readInt(),
+                skipsSchemas);
     }
 
     private static void writeTexts(DataOutputStream out, List<String> texts) throws IOException {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -14,10 +15,17 @@ import java.util.UUID;
  * @param links by their names, sorted
  * @param copies by the ids that the topics have here. A promoted topic keeps its entry until its link is deleted, even when the topic is
  *     deleted. So the link never copies that topic again
+ * @param marks what the links have copied beside topics, by the link's id and the kind of state
  */
-public record LinksImage(Map<String, LinkSet> links, Map<UUID, CopySet> copies) {
+public record LinksImage(
+        Map<String, LinkSet> links, Map<UUID, CopySet> copies, Map<UUID, Map<String, Set<String>>> marks) {
     /** Of a cluster without links. */
-    public static final LinksImage EMPTY = new LinksImage(Map.of(), Map.of());
+    public static final LinksImage EMPTY = new LinksImage(Map.of(), Map.of(), Map.of());
+
+    /** What a link has copied of one kind of state. */
+    public Set<String> marks(UUID link, String kind) {
+        return marks.getOrDefault(link, Map.of()).getOrDefault(kind, Set.of());
+    }
 
     /** A link by its name. */
     public Optional<LinkSet> link(String name) {

@@ -37,6 +37,9 @@ enum RecordKind {
     COPY_SET(34, 1, FeatureLevel.LINKS),
     BROKER_CONFIGURED(35, 1, FeatureLevel.BROKER_CONFIGS),
     DELAY_LOWERED(36, 1, FeatureLevel.BROKER_CONFIGS),
+    MARKS_CHANGED(37, 1, FeatureLevel.STANDBY),
+    /** Has the value of {@link #LINK_SET}, for a link that skips schemas. */
+    LINK_SET_V2(32, 2, FeatureLevel.STANDBY),
     USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
     QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
 

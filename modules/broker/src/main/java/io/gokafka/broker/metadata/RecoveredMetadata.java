@@ -18,9 +18,6 @@ import java.util.function.BiFunction;
  * <p>The lost majority may have given out numbers that no survivor has heard of. So producer ids and broker numbers continue after a gap.
  */
 public final class RecoveredMetadata {
-    /** Each recovery begins a new range of producer ids. No cluster uses up a range of 2^40 ids. */
-    private static final int PRODUCER_ID_RANGE_BITS = 40;
-
     private static final int UNKNOWN_BROKERS = 100;
 
     private RecoveredMetadata() {}
@@ -41,7 +38,7 @@ public final class RecoveredMetadata {
 
     /** Whether a producer id was given out before the cluster's last recovery. */
     public static boolean isFromBeforeRecovery(long producerId, ClusterImage image) {
-        return producerId >> PRODUCER_ID_RANGE_BITS < image.nextProducerId() >> PRODUCER_ID_RANGE_BITS;
+        return producerId >> ProducerIdRanges.RANGE_BITS < image.nextProducerId() >> ProducerIdRanges.RANGE_BITS;
     }
 
     /** Changes the state. Replication factors stay, so the {@link Controller} adds replicas when new brokers join. */
@@ -58,8 +55,8 @@ public final class RecoveredMetadata {
                 changes.add(new ClusterRecord.BrokerRemoved(broker.id()));
             }
         }
-        long range = Math.max((image.nextProducerId() >> PRODUCER_ID_RANGE_BITS) + 1, decided.recoveries());
-        changes.add(new ClusterRecord.ProducerIdsTaken(range << PRODUCER_ID_RANGE_BITS));
+        long range = Math.max((image.nextProducerId() >> ProducerIdRanges.RANGE_BITS) + 1, decided.recoveries());
+        changes.add(new ClusterRecord.ProducerIdsTaken(range << ProducerIdRanges.RANGE_BITS));
         if (image.secret().isPresent()) { // the lost brokers know the old secret
             changes.add(new ClusterRecord.SecretSet(ClusterSecret.random(new SecureRandom())));
         }

@@ -137,7 +137,7 @@ public final class CopySession implements AutoCloseable {
                     ErrorCode.DISK_FULL,
                     "the disk of the partition's leader is full; copying goes on when there is space");
         }
-        if (!tracker.hasRoomFor(batch.producerId())) {
+        if (batch.isTransactional() && !batch.isControl() && !tracker.hasRoomFor(batch.producerId())) {
             throw end(
                     ErrorCode.OVERLOADED,
                     "the copy takes no new producer: " + tracker.budget().whyNoProducer());

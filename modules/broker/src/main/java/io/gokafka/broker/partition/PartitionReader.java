@@ -77,7 +77,11 @@ public final class PartitionReader {
 
     /** The offset up to which a reader may read: the high watermark, the last stable offset, or the first record that is not due. */
     public long end(Isolation isolation) {
-        return delay.within(isolation == Isolation.READ_COMMITTED ? lastStableOffset() : highWatermark());
+        return switch (isolation) {
+            case READ_UNCOMMITTED -> delay.within(highWatermark());
+            case READ_COMMITTED -> delay.within(lastStableOffset());
+            case READ_DELAYED -> highWatermark();
+        };
     }
 
     /** The first offset that there is for clients. */
@@ -113,12 +117,6 @@ public final class PartitionReader {
         LogSlice slice = read(offset, maxBytes, isolation);
         return new StoredBatches(
                 slice, () -> isolation == Isolation.READ_COMMITTED ? aborted(offset, slice) : List.of());
-    }
-
-    /** The same up to the high watermark, whatever the topic's delay. The result is not for consumers. */
-    public StoredBatches findIgnoringDelay(long offset, int maxBytes) {
-        checkRange(offset);
-        return new StoredBatches(readBelow(highWatermark(), offset, maxBytes, Isolation.READ_UNCOMMITTED), List::of);
     }
 
     private LogSlice readBelow(long limit, long offset, int maxBytes, Isolation isolation) {

@@ -72,7 +72,11 @@ final class PartitionState {
         if (batch.isTransactional()) {
             transactions.onAppend(batch);
         }
-        producers.onAppend(batch, clock.millis());
+        if (copy == null || copy.isPromoted() || isInOpenTransaction(batch)) {
+            producers.onAppend(batch, clock.millis());
+        } else {
+            producers.forget(batch.producerId());
+        }
         // Readers may read what is before it until that is committed: the aborted transactions stay.
         LogStart.of(batch).ifPresent(start -> logStart = Math.max(logStart, start.offset()));
         CompactionMark.of(batch).ifPresent(this::compact);
@@ -81,6 +85,11 @@ final class PartitionState {
         } else if (copy != null) {
             copy = copy.after(batch);
         }
+    }
+
+    /** No producer writes to a copy. So a copy remembers only the producers of open transactions, and a long history takes no room. */
+    private static boolean isInOpenTransaction(RecordBatch batch) {
+        return batch.isTransactional() && !batch.isControl();
     }
 
     private void applyCopyControl(RecordBatch batch) {
@@ -93,7 +102,7 @@ final class PartitionState {
             CopyHistory before = copy == null ? CopyHistory.beginningWith(note) : copy;
             copy = before.after(note, batch.baseOffset(), transactions.openCount());
         } else if (control.type() == ControlBatch.Type.PROMOTED && copy != null) {
-            // Both clusters count producer ids from 0: a new producer's batch must not pass for a repetition.
+            // An earlier version has remembered the source's producers. A new batch must not pass for a repetition.
             producers.clear();
             copy = copy.promoted();
         }

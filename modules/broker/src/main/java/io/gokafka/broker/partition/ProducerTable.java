@@ -60,6 +60,10 @@ final class ProducerTable {
         return before == null ? ProducerEntry.first(batch, now) : before.with(batch, now);
     }
 
+    synchronized void forget(long producerId) {
+        producers.remove(producerId);
+    }
+
     /** Forgets those that have been silent since before a time. */
     synchronized void forgetSilentSince(long time) {
         forget(time, Integer.MAX_VALUE);

@@ -42,6 +42,7 @@ import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.coordinator.CoordinatorErrors;
 import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.ProbeFeature;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.feature.balance.BalanceFeature;
@@ -103,7 +104,8 @@ final class FeaturesTest {
     void everyRequestHasAHandler() {
         Set<Class<?>> unhandled = new HashSet<>(List.of(Request.class.getPermittedSubclasses()));
         List<BrokerFeature> features = new ArrayList<>(BuiltInFeatures.all());
-        features.add((_, _) -> context -> unhandled.removeAll(context.requests().kinds()));
+        features.add(new ProbeFeature(
+                context -> unhandled.removeAll(context.requests().kinds())));
         start(features);
         assertEquals(Set.of(), unhandled, "add a handler in RequestHandlers or in a feature");
     }

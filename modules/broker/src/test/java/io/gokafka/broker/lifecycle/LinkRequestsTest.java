@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.AlterLink;
+import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.CommitOffsets;
@@ -19,11 +21,13 @@ import io.gokafka.api.request.DeleteLink;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeLinks.State;
+import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.Produce;
@@ -31,6 +35,7 @@ import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.PromoteTopics.Mode;
 import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.source.SourceAccess;
@@ -177,31 +182,73 @@ final class LinkRequestsTest {
     }
 
     @Test
-    void anOffsetGoesBackWithTheSourcesAfterACommitThatSeemedToFail() {
+    void theTopicsOfOneCommandArePromotedAllOrNoneAndTheSourceIsWatchedAfterwards() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            InMemorySource source = linkOf(cluster, "orders*");
+            TopicPartition held = new TopicPartition("orders-out", 0);
+            source.createTopic(held.topic(), 1, Map.of());
+            source.fail(held, new SourceException.NoAnswer("no leader"));
+
+            cluster.ask(new PromoteTopics(LINK, List.of("*"), Mode.WHEN_CAUGHT_UP));
+            Await.until(
+                    "the other topic is waited for", () -> topic(cluster).note().contains("with orders-out"));
+            assertEquals(
+                    List.of(TOPIC, held.topic()),
+                    cluster.ask(new PromoteTopics(LINK, List.of(held.topic()), Mode.CANCEL))
+                            .topics());
+            assertEquals(State.COPYING, topic(cluster).state());
+
+            source.heal();
+            cluster.ask(new PromoteTopics(LINK, List.of("*"), Mode.WHEN_CAUGHT_UP));
+            assertEquals("", awaitPromoted(cluster));
+            Await.until(
+                    "both topics are promoted",
+                    () -> link(cluster, LINK).summary().promoted() == 2);
+            assertEquals(List.of(), verify(cluster).missing());
+
+            source.append(FIRST, TestBatches.plain("late", "later"));
+            assertContains("2 offsets that this topic lacks", verify(cluster).missing());
+            Await.until("the status tells", () -> topic(cluster).needsOperator());
+            assertEquals(2, link(cluster, LINK).summary().lag());
+        }
+    }
+
+    @Test
+    void aTopicThatTheSourceHasDeletedIsNamedAndNothingWaitsForIt() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            cluster.source.createTopic("orders-test", 1, Map.of());
+            InMemorySource source = linkOf(cluster, "orders*");
+            Await.until(
+                    "both topics are copied",
+                    () -> link(cluster, LINK).summary().copies() == 2);
+            source.deleteTopic("orders-test");
+
+            VerifyLink.Result verified = verify(cluster);
+            assertContains("orders-test is not copied: the source has deleted the topic", verified.missing());
+            assertEquals(List.of(new VerifyLink.End(TOPIC, 0, 1)), verified.ends());
+            assertContains(
+                    "no topic is promoted, because topic 'orders-test'",
+                    cluster.refusal(new PromoteTopics(LINK, List.of("*"), Mode.WHEN_CAUGHT_UP)));
+            assertEquals(State.COPYING, topic(cluster).state());
+        }
+    }
+
+    @Test
+    void aCopyRemembersNoProducerOfItsSourceAndOwnProducersHaveOtherIds() {
         try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
             InMemorySource source = link(cluster);
-            TopicPartition second = new TopicPartition(TOPIC, 1);
-            source.growTo(TOPIC, 2);
-            source.append(FIRST, TestBatches.plain("b"));
-            source.commit("readers", FIRST, CommittedOffset.of(0));
-            awaitEnd(cluster, 2);
-            Await.until(
-                    "both partitions are led", () -> topic(cluster).partitions().size() == 2);
-            Await.until("the offset is copied", () -> committed(cluster).equals(List.of(0L)));
-            source.fail(new SourceException.NoAnswer("both commits come at once"));
-            source.commit("readers", second, new CommittedOffset(0, "x".repeat(CommittedOffset.MAX_METADATA + 1), 0));
-            source.commit("readers", FIRST, CommittedOffset.of(2));
-            source.heal();
-            Await.until(
-                    "the commit fails",
-                    () -> link(cluster, LINK).summary().attention().toString().contains("group 'readers'"));
-            // As a commit that has timed out, and is stored later.
-            cluster.ask(new CommitOffsets("readers", Optional.empty(), Map.of(FIRST, CommittedOffset.of(2))));
+            for (long producer = 0; producer < 20; producer++) {
+                source.append(
+                        FIRST,
+                        new RecordBatchBuilder(64)
+                                .producer(producer, (short) 0, 0)
+                                .append(1, null, new byte[1], List.of())
+                                .build());
+            }
+            awaitEnd(cluster, 21);
 
-            source.commit("readers", FIRST, CommittedOffset.of(1));
-            source.commit("readers", second, CommittedOffset.of(0));
-            Await.until(
-                    "the offset goes back", () -> Set.copyOf(committed(cluster)).equals(Set.of(0L, 1L)));
+            assertEquals(List.of(), cluster.ask(new DescribeProducers(TOPIC, 0)).producers());
+            assertTrue(cluster.ask(new InitProducer()).producerId() >= 1L << 39);
         }
     }
 
@@ -252,13 +299,31 @@ final class LinkRequestsTest {
             Await.until(
                     "the quota is copied",
                     () -> cluster.ask(new DescribeQuotas()).quotas().equals(quotas));
+
+            QuotaEntity own = new QuotaEntity(Optional.of("bob"), Optional.empty());
+            cluster.ask(new AlterQuotas(own, Map.of(QuotaType.PRODUCER_BYTE_RATE, 5.0), List.of(), false));
+            source.setAccess(
+                    new SourceAccess.Acls(List.of(), List.of()),
+                    new SourceAccess.Quotas(Map.of(), List.of()),
+                    List.of());
+            Await.until(
+                    "only the copied quota is removed",
+                    () -> cluster.ask(new DescribeQuotas()).quotas().keySet().equals(Set.of(own)));
         }
     }
 
+    private static VerifyLink.Result verify(LinkedBrokers cluster) {
+        return cluster.retry(new VerifyLink(LINK, List.of("*")));
+    }
+
     private static InMemorySource link(LinkedBrokers cluster) {
+        return linkOf(cluster, TOPIC);
+    }
+
+    private static InMemorySource linkOf(LinkedBrokers cluster, String topics) {
         cluster.source.createTopic(TOPIC, 1, Map.of("retention.ms", "-1"));
         cluster.source.append(FIRST, TestBatches.plain("a"));
-        cluster.ask(create(cluster, TOPIC));
+        cluster.ask(create(cluster, topics));
         awaitEnd(cluster, 1);
         return cluster.source;
     }

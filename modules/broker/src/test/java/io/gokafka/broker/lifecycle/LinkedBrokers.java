@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Request;
@@ -47,6 +48,10 @@ final class LinkedBrokers implements AutoCloseable {
     private final List<RunningBroker> brokers = new ArrayList<>();
 
     LinkedBrokers(Path folder, int count) {
+        this(folder, count, Map.of());
+    }
+
+    LinkedBrokers(Path folder, int count, Map<String, String> more) {
         InMemorySourceProvider.register(address, source);
         contact = new SourceContact(
                 List.of(address), Map.of(SourceSettings.PLUGIN, "memory", "sasl.password", "open-sesame"));
@@ -62,6 +67,7 @@ final class LinkedBrokers implements AutoCloseable {
                     "shutdown-timeout", "0ms",
                     "link-sync-interval", "100ms",
                     "audit-log", "audit.log"));
+            settings.putAll(more);
             settings.put(IdentityKeys.ID.name(), "node" + i);
             if (i > 0) {
                 settings.put(
@@ -77,6 +83,17 @@ final class LinkedBrokers implements AutoCloseable {
 
     Metadata.Result metadata() {
         return retry(new Metadata(List.of(), true, false));
+    }
+
+    /** The address of a port of the broker that has joined last. */
+    HostPort address(String endpoint) {
+        return address(brokers.getLast(), endpoint);
+    }
+
+    /** Lets the source export the state of other brokers, as a gokafka does. */
+    void exportFrom(LinkedBrokers primary) {
+        source.exportBy((kind, part) ->
+                Optional.of(primary.retry(new ExportState(kind, part)).data()));
     }
 
     void stopMetadataLeader() {

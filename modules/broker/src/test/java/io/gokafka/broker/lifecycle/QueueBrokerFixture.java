@@ -9,6 +9,7 @@ import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.ProbeFeature;
 import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.plugin.Plugins;
@@ -72,7 +73,7 @@ abstract class QueueBrokerFixture {
                 "shutdown-timeout",
                 "0ms");
         List<BrokerFeature> features = new ArrayList<>(BuiltInFeatures.all());
-        features.add((_, _) -> context -> hosted = context.kernel().hosted());
+        features.add(new ProbeFeature(context -> hosted = context.kernel().hosted()));
         broker =
                 BrokerStartup.start(ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, features, "test");
         Await.result(broker.ready());

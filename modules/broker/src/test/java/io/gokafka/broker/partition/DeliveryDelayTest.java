@@ -118,7 +118,7 @@ final class DeliveryDelayTest {
         assertEquals(
                 -1, reader().offset(new ListOffsets.Query.AtTime(first + 1)).timestamp());
         assertEquals(2, reader().highWatermark());
-        try (StoredBatches all = reader().findIgnoringDelay(0, 1 << 20)) {
+        try (StoredBatches all = reader().find(0, 1 << 20, Isolation.READ_DELAYED)) {
             try (StoredBatches due = reader().find(0, 1 << 20, READ_UNCOMMITTED)) {
                 assertEquals(2 * due.size(), all.size());
             }

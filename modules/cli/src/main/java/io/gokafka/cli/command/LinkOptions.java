@@ -9,6 +9,7 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.client.SourceConfigFile;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,7 @@ final class LinkOptions {
             names = "--groups",
             order = 5,
             placeholder = "PATTERNS",
-            description = "Groups whose offsets are copied; '' for none (default: all)")
+            description = "Groups and queues that are copied; '' for none (default: all)")
     private @Nullable String groups;
 
     @Parameter(names = "--acls", order = 6, description = "Copy the source's ACLs too")
@@ -67,8 +68,29 @@ final class LinkOptions {
             description = "Of new copies (default: the brokers' default)")
     private @Nullable Integer factor;
 
+    @Parameter(
+            names = "--registry",
+            order = 10,
+            placeholder = "URL",
+            description = "The schema registry beside the source; not needed when the source is a gokafka")
+    private @Nullable String registry;
+
+    @Parameter(
+            names = "--registry-config",
+            order = 11,
+            placeholder = "FILE",
+            description = "Properties of that registry's clients, for its login and TLS")
+    private @Nullable Path registryConfig;
+
+    @Parameter(names = "--no-schemas", order = 12, description = "Leave the source's schemas out")
+    private boolean noSchemas;
+
+    @Parameter(names = "--schemas", order = 13, description = "Copy the source's schemas (the default of a new link)")
+    private boolean schemas;
+
     SourceContact requiredSource() {
-        return source().orElseThrow(() -> CliException.usage("name the source: --from HOST:PORT"));
+        return source().filter(_ -> from != null)
+                .orElseThrow(() -> CliException.usage("name the source: --from HOST:PORT"));
     }
 
     Optional<SourceContact> source() {
@@ -76,7 +98,7 @@ final class LinkOptions {
             if (config != null) {
                 throw CliException.usage("--source-config needs --from HOST:PORT");
             }
-            return Optional.empty();
+            return Optional.of(new SourceContact(List.of(), registrySettings())).filter(_ -> registry != null);
         }
         List<HostPort> addresses;
         try {
@@ -84,24 +106,51 @@ final class LinkOptions {
         } catch (IllegalArgumentException e) {
             throw CliException.usage("--from: " + e.getMessage());
         }
-        return Optional.of(new SourceContact(
-                addresses,
-                config == null ? Map.of() : SourceConfigFile.read(config).values()));
+        Map<String, String> settings = registrySettings();
+        settings.putAll(
+                config == null ? Map.of() : SourceConfigFile.read(config).values());
+        return Optional.of(new SourceContact(addresses, settings));
+    }
+
+    private Map<String, String> registrySettings() {
+        if (registry == null && registryConfig != null) {
+            throw CliException.usage("--registry-config needs --registry URL");
+        }
+        if (registry != null && !registry.isEmpty() && noSchemas) {
+            throw CliException.usage("--registry and --no-schemas exclude each other");
+        }
+        Map<String, String> settings =
+                new HashMap<>(registryConfig == null ? Map.of() : SourceConfigFile.readRegistry(registryConfig));
+        if (registry != null) {
+            settings.put(SourceContact.REGISTRY_URL, registry);
+        }
+        return settings;
     }
 
     boolean changesScope() {
-        return topics != null || excluded != null || groups != null || acls || quotas || factor != null;
+        return topics != null
+                || excluded != null
+                || groups != null
+                || acls
+                || quotas
+                || factor != null
+                || noSchemas
+                || schemas;
     }
 
     /** What the flags say, and otherwise what {@code base} says. */
     LinkScope scope(LinkScope base) {
+        if (schemas && noSchemas) {
+            throw CliException.usage("--schemas and --no-schemas exclude each other");
+        }
         return new LinkScope(
                 topics == null ? base.topics() : list(topics),
                 excluded == null ? base.excludedTopics() : list(excluded),
                 groups == null ? base.groups() : list(groups),
                 acls || base.copiesAcls(),
                 quotas || base.copiesQuotas(),
-                factor == null ? base.replicationFactor() : factor);
+                factor == null ? base.replicationFactor() : factor,
+                noSchemas || (base.skipsSchemas() && !schemas));
     }
 
     static List<String> list(String text) {
@@ -135,6 +184,15 @@ final class LinkOptions {
                     "--rate is 1 byte a second or more, or 'unlimited'; 'gokafka links pause' stops a link");
         }
         return bytes;
+    }
+
+    /** The value of {@code --deadline}. */
+    static Duration deadline(String text) {
+        try {
+            return Quantities.duration(text);
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw CliException.usage("--deadline: " + e.getMessage());
+        }
     }
 
     static String name(Invocation invocation) {

@@ -9,6 +9,7 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
+import io.gokafka.cli.text.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,8 @@ final class LinkViews {
                 + "To copy: " + Amounts.plural(plan.topics().size(), "topic")
                 + (bytes == 0 ? "" : " (" + Amounts.bytes(bytes) + " for each replica)")
                 + ", the offsets of " + Amounts.plural(plan.groups(), "group") + ", "
+                + Amounts.plural(plan.queues(), "queue") + ", " + Amounts.plural(plan.schemas(), "schema version")
+                + ", "
                 + Amounts.plural(plan.acls(), "ACL") + ", " + Amounts.plural(plan.quotas(), "quota") + "."
                 + (plan.users().isEmpty()
                         ? ""
@@ -48,6 +51,8 @@ final class LinkViews {
         json.object()
                 .field("sourceClusterId", plan.sourceClusterId())
                 .field("groups", plan.groups())
+                .field("queues", plan.queues())
+                .field("schemas", plan.schemas())
                 .field("acls", plan.acls())
                 .field("quotas", plan.quotas())
                 .strings("users", plan.users())
@@ -120,6 +125,7 @@ final class LinkViews {
                                         summary.offsetsAgeSeconds().getAsLong())) + " ago")
                 + "\n\n" + (byPartition ? partitions : topics).render().stripTrailing()
                 + section("Notes", notes)
+                + section("Not copied", link.notCopied())
                 + section("Needs attention", summary.attention());
     }
 
@@ -136,7 +142,8 @@ final class LinkViews {
     static void json(JsonWriter json, DescribeLinks.Link link) {
         fields(json.object(), link.summary())
                 .field("sourceClusterId", link.sourceClusterId())
-                .field("rateLimit", link.rateLimit());
+                .field("rateLimit", link.rateLimit())
+                .strings("notCopied", link.notCopied());
         json(json.name("topics"), link.topics().stream());
         json.endObject();
     }
@@ -147,7 +154,9 @@ final class LinkViews {
             json.object()
                     .field("name", topic.name())
                     .field("state", word(topic.state()))
-                    .field("note", topic.note());
+                    .field("note", topic.note())
+                    .name("needsOperator")
+                    .value(topic.needsOperator());
             topic.lag().ifPresent(lag -> json.field("lag", lag));
             json.name("partitions").array();
             for (CopyStatus each : topic.partitions()) {
@@ -189,6 +198,14 @@ final class LinkViews {
                 verb + " link " + name,
                 json -> json.object().field(verb, name).endObject());
         return ExitCode.OK;
+    }
+
+    /** Tells on the error stream what a link leaves out, so that the output keeps its form. */
+    static void tellNotCopied(Invocation invocation, List<String> notes) {
+        if (!notes.isEmpty()) {
+            invocation.terminal().err().println("Not copied:");
+            notes.forEach(note -> invocation.terminal().err().println("- " + Texts.printable(note)));
+        }
     }
 
     private static String section(String heading, List<String> lines) {

@@ -7,20 +7,15 @@ import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
-import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Promotes copies, and waits until they are writable. The cluster completes a promotion also when this command ends first. */
 final class LinksPromoteCommand implements Command {
-    private static final Duration LOOK = Duration.ofMillis(200);
-    private static final Duration REPORT = Duration.ofSeconds(3);
-
     @Parameter(
             names = "--topics",
             order = 1,
@@ -40,6 +35,13 @@ final class LinksPromoteCommand implements Command {
     @Parameter(names = "--no-wait", order = 4, description = "Only begin the promotion")
     private boolean noWait;
 
+    @Parameter(
+            names = "--deadline",
+            order = 5,
+            placeholder = "TIME",
+            description = "How long the command waits for the promotion (default: 10m)")
+    private String deadline = "10m";
+
     @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();
 
@@ -58,48 +60,60 @@ final class LinksPromoteCommand implements Command {
         PromoteTopics.Mode mode = cancel
                 ? PromoteTopics.Mode.CANCEL
                 : force ? PromoteTopics.Mode.FORCE : PromoteTopics.Mode.WHEN_CAUGHT_UP;
+        LinkWait wait = new LinkWait(invocation, LinkOptions.deadline(deadline));
         try (GokafkaClient client = connection.connect(invocation)) {
             var _ = client.brokers().list(); // so it goes on through the others when this broker ends
             Set<String> named = Set.copyOf(client.links().promote(name, LinkOptions.list(topics), mode));
             // A matching topic that is not copied, or that the link finds only now, must not be left behind unseen.
             Predicate<String> meant = cancel ? named::contains : LinkOptions.matching(topics);
-            Supplier<List<DescribeLinks.Topic>> look = () -> client.links().describe(name).topics().stream()
-                    .filter(topic -> meant.test(topic.name()))
-                    .toList();
-            List<DescribeLinks.Topic> now = cancel || noWait ? look.get() : await(look, invocation);
+            DescribeLinks.Link link = wait.until(
+                    () -> client.links().describe(name),
+                    seen -> cancel || noWait ? List.of() : waitsFor(only(meant, seen)));
+            List<DescribeLinks.Topic> now = only(meant, link);
             output.showLine(
                     invocation.out(),
                     now.stream().map(LinksPromoteCommand::line).collect(Collectors.joining("\n")),
                     json -> LinkViews.json(json, now.stream()));
-            DescribeLinks.State wanted = cancel ? DescribeLinks.State.COPYING : DescribeLinks.State.PROMOTED;
-            return noWait || (now.size() >= named.size() && now.stream().allMatch(topic -> topic.state() == wanted))
+            if (!cancel && !noWait) {
+                explain(link, now, wait);
+            }
+            return noWait || (now.size() >= named.size() && now.stream().allMatch(this::isAsWanted))
                     ? ExitCode.OK
                     : ExitCode.FAILED;
         }
     }
 
-    /** Does not wait for a topic that only an operator can help. */
-    private List<DescribeLinks.Topic> await(Supplier<List<DescribeLinks.Topic>> look, Invocation invocation)
-            throws InterruptedException {
-        for (long looks = 1; ; looks++) {
-            List<DescribeLinks.Topic> now = look.get();
-            List<DescribeLinks.Topic> waiting = now.stream()
-                    .filter(topic -> topic.state() == DescribeLinks.State.PROMOTING)
-                    .filter(topic -> force
-                            || topic.note().isEmpty()
-                            || topic.partitions().stream().noneMatch(each -> each.state() == CopyStatus.State.STOPPED))
-                    .toList();
-            if (waiting.isEmpty()) {
-                return now;
-            }
-            if (looks % REPORT.dividedBy(LOOK) == 0) {
-                invocation
-                        .terminal()
-                        .err()
-                        .println(Texts.printable(line(waiting.getFirst()))
-                                + (waiting.size() > 1 ? " (and " + (waiting.size() - 1) + " more)" : ""));
-            }
-            Thread.sleep(LOOK);
+    private static List<DescribeLinks.Topic> only(Predicate<String> meant, DescribeLinks.Link link) {
+        return link.topics().stream().filter(topic -> meant.test(topic.name())).toList();
+    }
+
+    /** With {@code --force} the operator has accepted a loss. */
+    private boolean isAsWanted(DescribeLinks.Topic topic) {
+        return cancel
+                ? topic.state() == DescribeLinks.State.COPYING
+                : topic.state() == DescribeLinks.State.PROMOTED && (force || !topic.needsOperator());
+    }
+
+    /** Does not wait for a promotion that only an operator can help. An earlier version tells that by a stopped partition. */
+    private List<String> waitsFor(List<DescribeLinks.Topic> now) {
+        return now.stream()
+                .filter(topic -> topic.state() == DescribeLinks.State.PROMOTING)
+                .filter(topic -> force || !(topic.needsOperator() || hasStopped(topic)))
+                .sorted(Comparator.comparing(topic -> topic.note().startsWith("waits") ? 0 : 1))
+                .map(LinksPromoteCommand::line)
+                .toList();
+    }
+
+    private static boolean hasStopped(DescribeLinks.Topic topic) {
+        return !topic.note().isEmpty()
+                && topic.partitions().stream().anyMatch(each -> each.state() == CopyStatus.State.STOPPED);
+    }
+
+    private void explain(DescribeLinks.Link link, List<DescribeLinks.Topic> now, LinkWait wait) {
+        if (now.stream().anyMatch(topic -> topic.state() == DescribeLinks.State.PROMOTING)) {
+            wait.tell("gokafka: the promotion goes on by itself once nothing is in its way; --cancel ends it");
+        } else {
+            LinkViews.tellNotCopied(wait.invocation(), link.notCopied());
         }
     }
 

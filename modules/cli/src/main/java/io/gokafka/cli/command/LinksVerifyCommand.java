@@ -5,22 +5,26 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CopyStatus;
 import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.api.request.VerifyLink;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Compares copies with their source. Fails at a difference, at a stopped partition, and at a topic that is not copied. */
+/** Compares a link's topics and state with their source. Fails unless this cluster has all that the source had when the command began. */
 final class LinksVerifyCommand implements Command {
     @Parameter(
             names = "--topics",
@@ -29,6 +33,13 @@ final class LinksVerifyCommand implements Command {
             description = "Topics to compare (default: all copies)")
     private String topics = "*";
 
+    @Parameter(
+            names = "--deadline",
+            order = 2,
+            placeholder = "TIME",
+            description = "How long the command waits for records that are not copied yet (default: 1m)")
+    private String deadline = "1m";
+
     @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();
 
@@ -36,42 +47,104 @@ final class LinksVerifyCommand implements Command {
     private final OutputOptions output = new OutputOptions();
 
     @Override
-    public ExitCode run(Invocation invocation) {
+    public ExitCode run(Invocation invocation) throws InterruptedException {
         String name = LinkOptions.name(invocation);
-        Predicate<String> wanted = LinkOptions.matching(topics);
+        if (LinkOptions.list(topics).isEmpty()) {
+            throw CliException.usage("name the topics to compare: --topics 'orders*', or --topics '*' for all");
+        }
+        LinkWait wait = new LinkWait(invocation, LinkOptions.deadline(deadline));
         List<String> problems = new ArrayList<>();
         Map<TopicPartition, VerifyCopy.Result> results = new TreeMap<>();
-        try (GokafkaClient client = connection.connect(invocation)) {
-            for (DescribeLinks.Topic topic : client.links().describe(name).topics()) {
-                if (topic.state() != DescribeLinks.State.PROMOTED && wanted.test(topic.name())) {
-                    problems.addAll(problems(topic));
-                    IntStream.range(0, topic.partitionCount())
-                            .mapToObj(p -> new TopicPartition(topic.name(), p))
-                            .forEach(partition ->
-                                    results.put(partition, client.links().verify(partition)));
-                }
+        VerifyLink.Result state;
+        try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
+            state = compareState(client, name);
+            problems.addAll(state.missing());
+            DescribeLinks.Link link = wait.until(
+                    () -> client.links().describe(name),
+                    now -> now.summary().isPaused() ? List.of() : behind(state, now, false));
+            problems.addAll(behind(state, link, true));
+            for (VerifyLink.End end : state.ends()) {
+                TopicPartition partition = new TopicPartition(end.topic(), end.partition());
+                results.put(partition, client.links().verify(partition));
             }
         }
-        problems.forEach(problem -> invocation.terminal().err().println("gokafka: " + Texts.printable(problem)));
-        if (results.isEmpty()) {
-            throw CliException.failed("link '" + name + "' has no read-only topic that matches '" + topics + "'");
+        problems.forEach(problem -> wait.tell("gokafka: " + problem));
+        if (results.isEmpty() && state.promoted() == 0) {
+            throw CliException.failed("link '" + name + "' has no topic to compare that matches '" + topics + "'");
         }
-        output.show(invocation.out(), () -> table(results), json -> json(json, results));
+        output.showLine(invocation.out(), text(results, state), json -> json(json, results));
+        LinkViews.tellNotCopied(invocation, state.notes());
         boolean isEqual =
                 results.values().stream().allMatch(each -> each.difference().isEmpty());
         return isEqual && problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    /** What a comparison of the copied records cannot show. */
-    private static List<String> problems(DescribeLinks.Topic topic) {
-        if (topic.state() == DescribeLinks.State.NOT_COPIED) {
-            return List.of("topic " + topic.name() + " is not copied: " + topic.note());
+    /** Brokers of an earlier version compare only records, up to the copies' own ends. */
+    private VerifyLink.Result compareState(GokafkaClient client, String name) {
+        try {
+            return client.links().verify(name, LinkOptions.list(topics));
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNSUPPORTED) {
+                throw e;
+            }
         }
-        return topic.partitions().stream()
-                .filter(each -> each.state() == CopyStatus.State.STOPPED)
-                .map(each -> "partition " + new TopicPartition(topic.name(), each.partition()) + " has stopped: "
-                        + each.problem())
+        List<DescribeLinks.Topic> wanted = client.links().describe(name).topics().stream()
+                .filter(topic -> LinkOptions.matching(topics).test(topic.name()))
+                .filter(topic -> topic.state() != DescribeLinks.State.PROMOTED)
                 .toList();
+        return new VerifyLink.Result(
+                wanted.stream()
+                        .flatMap(topic -> IntStream.range(0, topic.partitionCount())
+                                .mapToObj(partition -> new VerifyLink.End(topic.name(), partition, 0)))
+                        .toList(),
+                0,
+                List.of(),
+                wanted.stream()
+                        .filter(topic -> topic.state() == DescribeLinks.State.NOT_COPIED)
+                        .map(topic -> "topic " + topic.name() + " is not copied: " + topic.note())
+                        .toList(),
+                List.of("Brokers of an earlier version copy no queues and schemas, and compare only records."));
+    }
+
+    /** The partitions that lack records of the source. A stopped partition is a problem, and is not waited for. */
+    private static List<String> behind(VerifyLink.Result state, DescribeLinks.Link link, boolean withStopped) {
+        Map<TopicPartition, CopyStatus> statuses = new HashMap<>();
+        Set<String> promoted = new HashSet<>();
+        for (DescribeLinks.Topic topic : link.topics()) {
+            topic.partitions().forEach(each -> statuses.put(new TopicPartition(topic.name(), each.partition()), each));
+            if (topic.state() == DescribeLinks.State.PROMOTED) {
+                promoted.add(topic.name());
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        for (VerifyLink.End end : state.ends()) {
+            TopicPartition partition = new TopicPartition(end.topic(), end.partition());
+            CopyStatus status = statuses.get(partition);
+            if (status == null) {
+                if (!promoted.contains(end.topic())) {
+                    lines.add("partition " + partition + " has no leader here");
+                }
+            } else if (status.state() == CopyStatus.State.STOPPED) {
+                if (withStopped) {
+                    lines.add("partition " + partition + " has stopped: " + status.problem());
+                }
+            } else if (status.end() < end.offset()) {
+                lines.add("partition " + partition + " lacks "
+                        + Amounts.plural(end.offset() - status.end(), "offset") + " of the source"
+                        + (status.problem().isEmpty() ? "" : ": " + status.problem()));
+            }
+        }
+        return lines;
+    }
+
+    private static String text(Map<TopicPartition, VerifyCopy.Result> results, VerifyLink.Result state) {
+        List<String> compared = new ArrayList<>(state.compared());
+        if (state.promoted() > 0) {
+            compared.add("the ends of " + Amounts.plural(state.promoted(), "promoted topic"));
+        }
+        return ((results.isEmpty() ? "" : table(results).render() + "\n")
+                        + (compared.isEmpty() ? "" : "Compared: " + String.join(", ", compared) + "."))
+                .stripTrailing();
     }
 
     private static Table table(Map<TopicPartition, VerifyCopy.Result> results) {

@@ -2,30 +2,31 @@ package io.gokafka.cli.command;
 
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
-import io.gokafka.api.security.ClientSecurity;
+import io.gokafka.broker.registry.OtherRegistry;
+import io.gokafka.broker.registry.RegistryException;
+import io.gokafka.broker.registry.RegistryHttp;
+import io.gokafka.broker.registry.RegistryReader;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.schema.ImportReport;
-import io.gokafka.cli.schema.RegistryContent;
-import io.gokafka.cli.schema.RegistryHttp;
 import io.gokafka.cli.schema.RegistryImport;
-import io.gokafka.cli.schema.RegistryReader;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.RegistryConfigFile;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Copies another schema registry. Fails when something could not be copied. */
 final class SchemasImportCommand implements Command {
     private static final int MOST_SHOWN = 50;
+    private static final RegistryHttp.Flags FLAGS = new RegistryHttp.Flags("--from", "--source-config");
 
     @Parameter(
             names = "--from",
@@ -57,18 +58,37 @@ final class SchemasImportCommand implements Command {
         if (from == null) {
             throw CliException.usage("--from is missing; give the other registry, as --from http://HOST:8081");
         }
-        URI address = RegistryHttp.address(from);
-        Optional<ClientSecurity> login = Optional.ofNullable(sourceConfig).map(RegistryConfigFile::read);
+        String url = from;
+        var _ = reading(() -> RegistryHttp.address(url, FLAGS));
+        RegistryHttp.Login login = Optional.ofNullable(sourceConfig)
+                .map(RegistryConfigFile::read)
+                .map(file -> new RegistryHttp.Login(Optional.of(file.tls()), file.authorization()))
+                .orElse(RegistryHttp.Login.NONE);
         Duration timeout = connection.timeout().orElse(Duration.ofSeconds(30));
         try (GokafkaClient client = connection.connect(invocation, timeout)) {
-            RegistryContent source;
-            try (RegistryHttp http = new RegistryHttp(address, login, timeout)) {
-                source = new RegistryReader(http).read();
-            }
+            OtherRegistry source = reading(() -> {
+                try (RegistryHttp http = new RegistryHttp(url, login, timeout, FLAGS)) {
+                    return new RegistryReader(http, Long.MAX_VALUE).read();
+                }
+            });
             invocation.stop().onStop(() -> tellStopped(invocation), Duration.ZERO);
             ImportReport report = new RegistryImport(client.schemas(), source, dryRun).run();
             output.showLine(invocation.out(), text(report), json -> json(json, report));
             return report.problems().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+        }
+    }
+
+    private static <T> T reading(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (RegistryException e) {
+            String unchanged = e.getMessage() + "; nothing was imported";
+            throw switch (e.kind()) {
+                case BAD_URL -> CliException.usage(String.valueOf(e.getMessage()));
+                case REFUSED -> CliException.failed(unchanged, e);
+                case NO_ANSWER -> CliException.of(ExitCode.UNREACHABLE, unchanged, e);
+                case INTERRUPTED -> CliException.of(ExitCode.INTERRUPTED, unchanged, e);
+            };
         }
     }
 

@@ -7,11 +7,11 @@ import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaMetadata;
-import io.gokafka.cli.schema.RegistryContent.Version;
+import io.gokafka.broker.registry.OtherRegistry;
+import io.gokafka.broker.registry.OtherRegistry.Version;
+import io.gokafka.broker.registry.ReferenceOrder;
 import io.gokafka.client.Schemas;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class RegistryImport {
             ErrorCode.SUBJECT_DENIED);
 
     private final Schemas target;
-    private final RegistryContent source;
+    private final OtherRegistry source;
     private final boolean isDryRun;
     private final ImportedSettings settings;
     private final Map<SchemaName.Version, ListSchemas.Entry> hereByName = new HashMap<>();
@@ -53,7 +53,7 @@ public final class RegistryImport {
     private int deleted;
 
     /** A dry run changes nothing, and does not find the schemas that this registry cannot parse. */
-    public RegistryImport(Schemas target, RegistryContent source, boolean isDryRun) {
+    public RegistryImport(Schemas target, OtherRegistry source, boolean isDryRun) {
         this.target = target;
         this.source = source;
         this.isDryRun = isDryRun;
@@ -69,7 +69,7 @@ public final class RegistryImport {
                     entry);
             hereById.put(entry.version().id(), entry);
         }
-        List<Version> ordered = referencesFirst(source.versions());
+        List<Version> ordered = ReferenceOrder.of(source.versions(), Version::entry);
         for (Version version : ordered) {
             attempt(version, () -> copy(version));
         }
@@ -89,7 +89,7 @@ public final class RegistryImport {
         int highestHere = IntStream.concat(
                         hereById.keySet().stream().mapToInt(id -> id),
                         source.versions().stream()
-                                .filter(each -> copied.contains(each.name()))
+                                .filter(each -> copied.contains(nameOf(each)))
                                 .mapToInt(Version::id))
                 .max()
                 .orElse(0);
@@ -107,27 +107,8 @@ public final class RegistryImport {
         return notes;
     }
 
-    /** Each version comes after those that it references, and after the earlier versions of its subject. */
-    static List<Version> referencesFirst(List<Version> versions) {
-        Map<String, Deque<Version>> waiting = new HashMap<>();
-        versions.forEach(version -> waiting.computeIfAbsent(version.subject(), _ -> new ArrayDeque<>())
-                .add(version));
-        List<Version> ordered = new ArrayList<>();
-        for (Version version : versions) {
-            addUpTo(version.subject(), version.version(), waiting, ordered);
-        }
-        return ordered;
-    }
-
-    private static void addUpTo(String subject, int last, Map<String, Deque<Version>> waiting, List<Version> ordered) {
-        Deque<Version> ofSubject = waiting.getOrDefault(subject, new ArrayDeque<>());
-        while (!ofSubject.isEmpty() && ofSubject.getFirst().version() <= last) {
-            Version next = ofSubject.removeFirst();
-            next.schema()
-                    .references()
-                    .forEach(reference -> addUpTo(reference.subject(), reference.version(), waiting, ordered));
-            ordered.add(next);
-        }
+    private static SchemaName.Version nameOf(Version version) {
+        return new SchemaName.Version(version.subject(), version.version());
     }
 
     private void attempt(Version version, Runnable step) {
@@ -147,13 +128,13 @@ public final class RegistryImport {
             problems.add(version + " (id " + version.id() + "): " + obstacle.get());
             return;
         }
-        ListSchemas.Entry here = hereByName.get(version.name());
+        ListSchemas.Entry here = hereByName.get(nameOf(version));
         if (!isDryRun && (here == null || lacksGuidOrMetadata(here, version))) {
             settings.beginImport(version.subject());
             register(version);
         }
         imported += here == null ? 1 : 0;
-        copied.add(version.name());
+        copied.add(nameOf(version));
     }
 
     /** An import below feature level 13 has left both out. */
@@ -196,7 +177,7 @@ public final class RegistryImport {
                         "it references " + reference.subject() + "@" + reference.version() + ", which is not imported");
             }
         }
-        ListSchemas.Entry sameName = hereByName.get(version.name());
+        ListSchemas.Entry sameName = hereByName.get(nameOf(version));
         if (sameName != null && sameName.version().id() != version.id()) {
             return Optional.of("this version has id " + sameName.version().id() + " here");
         }
@@ -225,9 +206,9 @@ public final class RegistryImport {
     }
 
     private void deleteIfDeleted(Version version) {
-        ListSchemas.Entry before = hereByName.get(version.name());
+        ListSchemas.Entry before = hereByName.get(nameOf(version));
         if (version.deleted()
-                && copied.contains(version.name())
+                && copied.contains(nameOf(version))
                 && (before == null || !before.version().deleted())) {
             if (!isDryRun) {
                 settings.beginImport(version.subject());

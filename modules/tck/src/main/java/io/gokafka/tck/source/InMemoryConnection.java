@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -54,6 +55,11 @@ final class InMemoryConnection implements Source {
     @Override
     public SourceAccess access() {
         return new Access();
+    }
+
+    @Override
+    public Optional<byte[]> export(String kind, String part) {
+        return ask(() -> source.exports).apply(kind, part);
     }
 
     @Override
@@ -236,6 +242,28 @@ final class InMemoryConnection implements Source {
                 found.keySet().removeIf(partition -> !topics.contains(partition.topic()));
                 return found;
             });
+        }
+
+        @Override
+        public List<Group> shareGroups() {
+            return ask(() -> source.startOffsets.keySet().stream()
+                    .map(id -> new Group(id, false))
+                    .toList());
+        }
+
+        @Override
+        public Map<String, Outcome<Map<TopicPartition, Long>>> startOffsets(Collection<String> groups) {
+            return askEach(groups, group -> new TreeMap<>(source.startOffsets.getOrDefault(group, Map.of())));
+        }
+
+        @Override
+        public List<String> configured() {
+            return ask(() -> List.copyOf(source.groupSettings.keySet()));
+        }
+
+        @Override
+        public Map<String, Outcome<Map<String, String>>> settings(Collection<String> groups) {
+            return askEach(groups, group -> source.groupSettings.getOrDefault(group, Map.of()));
         }
 
         private Map<TopicPartition, CommittedOffset> offsetsOf(String group) {

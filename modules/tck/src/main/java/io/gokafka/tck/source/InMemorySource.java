@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -32,6 +33,9 @@ public final class InMemorySource {
 
     final Map<String, Topic> topics = new TreeMap<>();
     final Map<String, Map<TopicPartition, CommittedOffset>> offsets = new TreeMap<>();
+    final Map<String, Map<TopicPartition, Long>> startOffsets = new TreeMap<>();
+    final Map<String, Map<String, String>> groupSettings = new TreeMap<>();
+    volatile BiFunction<String, String, Optional<byte[]>> exports = (_, _) -> Optional.empty();
     final Set<String> groupsWithMembers = new HashSet<>();
     final Set<String> unstableGroups = new HashSet<>();
     SourceAccess.Acls acls = new SourceAccess.Acls(List.of(), List.of());
@@ -131,6 +135,29 @@ public final class InMemorySource {
     /** Commits an offset of a group. */
     public void commit(String group, TopicPartition partition, CommittedOffset offset) {
         change(() -> offsets.computeIfAbsent(group, _ -> new TreeMap<>()).put(partition, offset));
+    }
+
+    /** Sets the first offset that a share group has not finished. */
+    public void setStartOffset(String group, TopicPartition partition, long offset) {
+        change(() -> startOffsets.computeIfAbsent(group, _ -> new TreeMap<>()).put(partition, offset));
+    }
+
+    /** Replaces the settings of a group. */
+    public void configureGroup(String group, Map<String, String> settings) {
+        change(() -> groupSettings.compute(group, (_, _) -> settings.isEmpty() ? null : Map.copyOf(settings)));
+    }
+
+    /** Deletes a group of either type. Its settings stay. */
+    public void deleteGroup(String group) {
+        change(() -> {
+            offsets.remove(group);
+            startOffsets.remove(group);
+        });
+    }
+
+    /** Lets a function answer {@link Source#export}, by the kind and the part. */
+    public void exportBy(BiFunction<String, String, Optional<byte[]>> answers) {
+        exports = answers;
     }
 
     /** Says whether a group has members. */

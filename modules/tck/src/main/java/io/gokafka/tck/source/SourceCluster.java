@@ -26,4 +26,9 @@ public interface SourceCluster {
 
     /** Commits an offset for a group without members. */
     void commit(String group, TopicPartition partition, long offset, String metadata);
+
+    /** Creates a share group with a start offset and settings. Returns false when the cluster has no share groups. */
+    default boolean createQueue(String group, TopicPartition partition, long start, Map<String, String> settings) {
+        return false;
+    }
 }

@@ -27,11 +27,13 @@ import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -198,6 +200,50 @@ public abstract class SourceContract {
         assertEquals(expected, answer(group, () -> groups.stableOffsets(List.of(group), List.of(topic))));
         assertEquals(Map.of(), answer("nobody", () -> groups.offsets(List.of("nobody"))));
         assertTrue(groups.list().contains(new SourceGroups.Group(group, false)));
+    }
+
+    @Test
+    final void shareGroupsComeWithTheirStartOffsetsAndSettings() {
+        String group = "queue-" + topic;
+        append(first, "a", "b");
+        Map<String, String> settings = Map.of("share.isolation.level", "read_committed");
+        SourceGroups groups = source.groups();
+        if (!cluster().createQueue(group, first, 1, settings)) {
+            assertEquals(List.of(), groups.shareGroups());
+            assertEquals(Map.of(), answer(group, () -> groups.settings(List.of(group))));
+            return;
+        }
+        assertEquals(Map.of(first, 1L), answer(group, () -> groups.startOffsets(List.of(group))));
+        assertEquals(Map.of(), answer("nobody", () -> groups.startOffsets(List.of("nobody"))));
+        assertTrue(groups.shareGroups().contains(new SourceGroups.Group(group, false)));
+        assertFalse(groups.list().contains(new SourceGroups.Group(group, false)));
+        Await.until(
+                "the settings are told", () -> settings.equals(answer(group, () -> groups.settings(List.of(group)))));
+        assertTrue(groups.configured().contains(group));
+    }
+
+    @Test
+    final void aKindOfStateThatTheSourceLacksIsNoFailure() {
+        assertTrue(source.export("unknown", "").isEmpty());
+    }
+
+    @Test
+    final void aPartitionGetsItsTurnBesideABusyTopicWithAnIdlePartition() {
+        TopicPartition small = new TopicPartition(topic + "-small", 0);
+        cluster().createTopic(small.topic(), 1, Map.of());
+        append(second, IntStream.range(0, 12).mapToObj(Integer::toString).toArray(String[]::new));
+        append(small, "a", "b", "c");
+        Map<TopicPartition, Position> positions = new LinkedHashMap<>();
+        List.of(first, second, small).forEach(partition -> positions.put(partition, at(0)));
+        Await.until("the small topic is read", () -> {
+            reader.fetch(positions, 1, SHORT).forEach((partition, fetched) -> {
+                if (fetched instanceof Fetched.Batches read && !read.batches().isEmpty()) {
+                    positions.put(partition, at(read.batches().getLast().nextOffset()));
+                }
+            });
+            return requireNonNull(positions.get(small)).offset() == 3;
+        });
+        assertTrue(requireNonNull(positions.get(second)).offset() < 12, "the busy topic was read to its end first");
     }
 
     @Test

@@ -60,6 +60,13 @@ final class InMemorySourceTest extends SourceContract implements SourceCluster {
     }
 
     @Override
+    public boolean createQueue(String group, TopicPartition partition, long start, Map<String, String> settings) {
+        memory.setStartOffset(group, partition, start);
+        memory.configureGroup(group, settings);
+        return true;
+    }
+
+    @Override
     public void commit(String group, TopicPartition partition, long offset, String metadata) {
         memory.commit(group, partition, new CommittedOffset(offset, metadata, 0));
     }

@@ -15,6 +15,7 @@ import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.FeatureState;
 import java.time.Duration;
 import java.util.List;
 
@@ -36,6 +37,12 @@ public final class BalanceFeature implements BrokerFeature {
         rules.add(AlterBalance.class, (r, who) -> who.change(alter, r));
         rules.add(PinPartitions.class, (r, who) -> who.change(alter, r));
         rules.add(DrainBroker.class, (r, who) -> who.change(alter, r));
+    }
+
+    /** Pins, drains and plans name the brokers of this cluster. */
+    @Override
+    public FeatureState state() {
+        return FeatureState.NONE;
     }
 
     @Override

@@ -25,6 +25,7 @@ import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorErrors;
 import io.gokafka.broker.coordinator.Decider;
 import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.group.config.GroupOverrides;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.consumer.HeartbeatTimes;
@@ -284,6 +285,21 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     /** Reads offsets. */
     public CompletableFuture<FetchOffsets.Result> fetch(FetchOffsets request) {
         return query(request.group(), group -> offsets.fetch(group, request));
+    }
+
+    CompletableFuture<GroupOffsets> exportOffsets(String name) {
+        return query(name, offsets::export);
+    }
+
+    /** {@code admit} runs where the group's changes are ordered, and refuses by throwing. */
+    CompletableFuture<Boolean> importOffsets(String name, OffsetImport wanted, Runnable admit) {
+        return ERRORS.translate(() -> {
+            Limits.check(new CommitOffsets(name, Optional.empty(), wanted.put()));
+            return writer.decide(name, group -> {
+                admit.run();
+                return offsets.importOffsets(group, wanted, clock.millis());
+            });
+        });
     }
 
     /** Stores what a function would change in each group. Does not wait; the caller repeats the call. */

@@ -4,6 +4,7 @@ import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.config.TopicKeys;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorInstallation;
@@ -11,6 +12,8 @@ import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.ImageTopics;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.feature.contract.GroupConfigs;
+import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.feature.contract.ShareSettings;
@@ -22,6 +25,8 @@ import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.transfer.FeatureState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +53,11 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
     @Override
     public void addRules(FeatureRules rules) {
         GroupRules.addTo(rules);
+    }
+
+    @Override
+    public FeatureState state() {
+        return new FeatureState(List.of(GroupOffsets.KIND, GroupConfigs.KIND), List.of());
     }
 
     @Override
@@ -89,6 +99,10 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);
             context.addJob(Worker.of("hanging-offsets", HANGING_OFFSETS_INTERVAL, offsets::look));
         });
+        ClusterCalls cluster = new ClusterCalls(kernel);
+        context.states()
+                .add(new OffsetState(cluster, coordinators, context.states().gate(), clock.wall()));
+        context.states().add(new GroupConfigState(cluster, ConsumerTimes.from(settings), ShareSettings.from(settings)));
         context.provide(GroupUsage.class, new Usage(coordinators, services.timeouts()));
     }
 

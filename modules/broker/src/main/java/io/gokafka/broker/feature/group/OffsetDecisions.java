@@ -1,5 +1,4 @@
 package io.gokafka.broker.feature.group;
-import io.gokafka.api.request.RedriveProgress;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.TransactionMarker;
@@ -9,8 +8,10 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.RedriveProgress;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.TopicMark;
+import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.state.ChangeSize;
 import io.gokafka.broker.feature.group.state.Group;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -146,6 +148,34 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         TopicMark topic = topicOf(group, partition);
         CommittedOffset committed = new CommittedOffset(offset.offset(), offset.metadata(), now, offset.term());
         return new StoredOffset(committed, Optional.of(topic));
+    }
+
+    /** The offsets of a group, and which of them were imported. */
+    GroupOffsets export(Group group) {
+        Map<TopicPartition, CommittedOffset> offsets =
+                fetch(group, new FetchOffsets(group.name(), Optional.empty())).offsets();
+        Set<TopicPartition> copied = new HashSet<>(offsets.keySet());
+        copied.removeIf(partition ->
+                !Objects.requireNonNull(group.offsets().get(partition)).isCopied());
+        return new GroupOffsets(offsets, copied);
+    }
+
+    /** Imports offsets into a group without members. The source has bounded their number, so {@code group-max-offsets} does not. */
+    Outcome<Boolean> importOffsets(Group group, OffsetImport wanted, long now) {
+        checks.checkCommit(group, Optional.empty(), wanted.partitions());
+        OffsetImport allowed = wanted.allowedBy(export(group));
+        List<GroupRecord> changes = new ArrayList<>();
+        allowed.put().forEach((partition, offset) -> {
+            StoredOffset stored = stored(group, partition, offset, now);
+            changes.add(new GroupRecord.Offset(
+                    group.name(), partition, Optional.of(new StoredOffset(stored.offset(), stored.topic(), true))));
+        });
+        allowed.removed()
+                .forEach(partition -> changes.add(new GroupRecord.Offset(group.name(), partition, Optional.empty())));
+        if (wanted.partitions().stream().anyMatch(group.pending()::has)) {
+            throw new RequestException(ErrorCode.GROUP_NOT_EMPTY, "a transaction here holds offsets of the group");
+        }
+        return new Outcome<>(changes, true);
     }
 
     /** Offsets of a topic that was deleted are none, whether they are removed yet or not. */

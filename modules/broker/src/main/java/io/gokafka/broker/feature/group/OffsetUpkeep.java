@@ -1,7 +1,9 @@
 package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.RedriveProgress;
+import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.state.Group;
@@ -31,7 +33,7 @@ record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks) 
     boolean isDue(Group group, long now) {
         return isHusk(group, now)
                 || !obsolete(group, now).isEmpty()
-                || !unnoted(group).isEmpty();
+                || !unnoted(group, now).isEmpty();
     }
 
     /** Takes a step; the answer is whether nothing more is left to do. */
@@ -44,7 +46,7 @@ record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks) 
             Outcome<Boolean> removal = OffsetDecisions.removal(group, obsolete);
             return new Outcome<>(removal.changes(), false);
         }
-        List<GroupRecord> unnoted = unnoted(group);
+        List<GroupRecord> unnoted = unnoted(group, now);
         return new Outcome<>(unnoted, unnoted.isEmpty());
     }
 
@@ -68,22 +70,41 @@ record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks) 
         return group.offsets().entrySet().stream()
                 .filter(e -> !group.pending().has(e.getKey()))
                 .filter(e -> topics.isGone(e.getValue())
-                        || (!inUse && Math.max(e.getValue().offset().commitTime(), emptySince) + kept <= now))
+                        || (!inUse
+                                && Math.max(e.getValue().offset().commitTime(), emptySince) + kept <= now
+                                && !followsSource(e.getKey(), e.getValue())))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /** What was stored before topics were noted is of the topic that has the name now; from now on that is known. */
-    private List<GroupRecord> unnoted(Group group) {
+    /** The group of a copied topic is in use at the source, however long the source is away. */
+    private boolean followsSource(TopicPartition partition, StoredOffset stored) {
+        return stored.isCopied() || topics.isCopy(partition.topic());
+    }
+
+    /**
+     * What was stored before topics were noted is of the topic that has the name now; from now on that is known. A copied offset becomes the
+     * group's own when its topic is promoted, and its retention begins then.
+     */
+    private List<GroupRecord> unnoted(Group group, long now) {
         return group.offsets().entrySet().stream()
-                .filter(e -> e.getValue().topic().isEmpty() && !group.pending().has(e.getKey()))
+                .filter(e -> e.getValue().topic().isEmpty()
+                        || (e.getValue().isCopied() && !topics.isCopy(e.getKey().topic())))
+                .filter(e -> !group.pending().has(e.getKey()))
                 .flatMap(e -> topics
                         .mark(e.getKey().topic())
-                        .map(topic -> new StoredOffset(e.getValue().offset(), Optional.of(topic)))
+                        .map(topic -> noted(e.getValue(), topic, now))
                         .<GroupRecord>map(noted -> new GroupRecord.Offset(group.name(), e.getKey(), Optional.of(noted)))
                         .stream())
                 .limit(NOTED_AT_ONCE)
                 .toList();
+    }
+
+    private static StoredOffset noted(StoredOffset stored, TopicMark topic, long now) {
+        CommittedOffset offset = stored.offset();
+        return stored.isCopied()
+                ? new StoredOffset(new CommittedOffset(offset.offset(), offset.metadata(), now), stored.topic())
+                : new StoredOffset(offset, Optional.of(topic));
     }
 
     private static long emptySince(Group group) {

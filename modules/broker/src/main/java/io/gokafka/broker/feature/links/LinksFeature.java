@@ -7,8 +7,10 @@ import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.links.control.LinkControl;
 import io.gokafka.broker.feature.links.copy.Copiers;
+import io.gokafka.broker.feature.links.copy.PartitionCopies;
 import io.gokafka.broker.feature.links.source.LinkSources;
 import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.transfer.FeatureState;
 import java.util.List;
 
 /** Links to other clusters. */
@@ -27,6 +29,12 @@ public final class LinksFeature implements BrokerFeature {
         LinkControl.addRules(rules);
     }
 
+    /** A link belongs to the cluster that has its copies, and its secrets never leave the brokers. */
+    @Override
+    public FeatureState state() {
+        return FeatureState.NONE;
+    }
+
     @Override
     public Instance create(Settings settings, TopicDirectory topics) {
         return context -> install(context, settings);
@@ -34,6 +42,7 @@ public final class LinksFeature implements BrokerFeature {
 
     private static void install(FeatureContext context, Settings settings) {
         LinkSources sources = LinkSources.install(context);
-        LinkControl.install(context, settings, sources, Copiers.install(context, sources::open));
+        PartitionCopies copies = Copiers.install(context, sources::open, LinkControl.gates(context.kernel()));
+        LinkControl.install(context, settings, sources, copies);
     }
 }

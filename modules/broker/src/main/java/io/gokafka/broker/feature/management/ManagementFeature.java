@@ -42,6 +42,7 @@ import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.transfer.FeatureState;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -66,6 +67,12 @@ public final class ManagementFeature implements BrokerFeature {
                 (r, who) -> r.levels().isEmpty()
                         ? who.needs(Right.cluster(Operation.DESCRIBE_CONFIGS)).ask(r)
                         : who.change(Right.cluster(Operation.ALTER_CONFIGS), r));
+    }
+
+    /** Figures and incidents are about the brokers of this cluster. */
+    @Override
+    public FeatureState state() {
+        return FeatureState.NONE;
     }
 
     @Override

@@ -49,6 +49,17 @@ record Registrar(
 
     RegisterSchema.Result register(RegisterSchema request, Registry registry, RequestContext client)
             throws InterruptedException {
+        return register(request, registry, client, false);
+    }
+
+    /** Imports a version with its id, whatever the subject's mode. */
+    RegisterSchema.Result copy(RegisterSchema request, Registry registry) throws InterruptedException {
+        return register(request, registry, RequestContext.LOCAL, true);
+    }
+
+    private RegisterSchema.Result register(
+            RegisterSchema request, Registry registry, RequestContext client, boolean isCopy)
+            throws InterruptedException {
         Subjects.checkName(request.subject());
         if (request.id() < 0 || request.version() < 0) {
             throw new RequestException(
@@ -60,7 +71,13 @@ record Registrar(
         long deadline = deadline();
         while (true) {
             Registration registration = new Registration(
-                    request, parsed.candidate(), Set.copyOf(passed), capacity, recoveries.getAsInt(), clock.millis());
+                    request,
+                    parsed.candidate(),
+                    Set.copyOf(passed),
+                    capacity,
+                    recoveries.getAsInt(),
+                    clock.millis(),
+                    isCopy);
             switch (registry.decide(registration::decide)) {
                 case Registration.Outcome.Done(RegisterSchema.Result result) -> {
                     return result;

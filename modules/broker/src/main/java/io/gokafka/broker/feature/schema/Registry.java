@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.schema;
 
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.state.Decision;
 import java.util.function.Function;
@@ -16,4 +17,9 @@ interface Registry {
 
     /** Decides, one decision after the other, and returns when the decision's records are committed. */
     <T> T decide(Function<SchemasState, Decision<T>> operation) throws InterruptedException;
+
+    /** Changes with each committed change. It is this replica's view, and is not confirmed. */
+    default String revision() {
+        return "none";
+    }
 }

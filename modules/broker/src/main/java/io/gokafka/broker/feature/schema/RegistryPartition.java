@@ -104,6 +104,11 @@ final class RegistryPartition implements HostedPartition, Registry {
         return await(machine.decide(KEY, operation), ErrorCode.INDETERMINATE);
     }
 
+    @Override
+    public String revision() {
+        return replica.id().value() + " " + replica.role().term() + " " + reader.highWatermark();
+    }
+
     /** Waits for a state machine's answer. A request that has not begun by the end of the wait never begins. */
     static <T> T await(CompletableFuture<T> answer, ErrorCode whenLate) throws InterruptedException {
         try {

@@ -13,6 +13,7 @@ import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.HttpPort;
+import io.gokafka.broker.feature.contract.RegistryContent;
 import io.gokafka.broker.feature.contract.SchemaDirectory;
 import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.schema.decision.Capacity;
@@ -26,6 +27,8 @@ import io.gokafka.broker.http.KnownHosts;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.transfer.FeatureState;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +44,11 @@ public final class SchemaFeature implements BrokerFeature {
     @Override
     public void addRules(FeatureRules rules) {
         SchemaRules.addTo(rules);
+    }
+
+    @Override
+    public FeatureState state() {
+        return new FeatureState(List.of(RegistryContent.KIND), List.of());
     }
 
     @Override
@@ -85,6 +93,7 @@ public final class SchemaFeature implements BrokerFeature {
                     FeatureLevel.SCHEMAS,
                     RegistryPartition.opener(kernel.metadata())));
             new SchemaHandlers(context.requests(), leader, registrar, known).addAll();
+            context.states().add(new RegistryState(new ClusterCalls(kernel), leader, registrar));
             context.provide(SchemaDirectory.class, known);
             context.provide(SchemaUsage.class, new Usage(kernel.hosted(), capacity.maxBytes()));
         }

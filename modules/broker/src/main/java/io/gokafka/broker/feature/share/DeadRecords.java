@@ -6,6 +6,7 @@ import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.broker.partition.LoadedBatches;
 import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.StoredBatches;
@@ -48,7 +49,7 @@ final class DeadRecords {
         if (offset >= readUpTo && offset >= reader.logStartOffset()) {
             read.clear();
             // One batch at a time, which bounds what decompression can make.
-            try (StoredBatches stored = reader.findIgnoringDelay(offset, 1);
+            try (StoredBatches stored = reader.find(offset, 1, Isolation.READ_DELAYED);
                     LoadedBatches loaded = stored.load(memory)) {
                 for (RecordBatch batch : loaded.batches()) {
                     if (batch.lastOffset() >= offset) {

@@ -22,6 +22,7 @@ final class ShareCodec {
     private static final int TOPIC_DELETED = 4;
     private static final int GROUP_DELETED = 5;
     private static final int WRITTEN_WITH_LOSSES = 6;
+    private static final int IMPORTED = 7;
 
     /** The position is the stored number. */
     private static final List<Stage> STAGES = List.of(Stage.AVAILABLE, Stage.EXHAUSTED, Stage.REJECTED, Stage.FINISHED);
@@ -48,6 +49,12 @@ final class ShareCodec {
                 write(write(out, key).number(start), origin);
                 yield RESET;
             }
+            case ShareRecord.Imported(ShareState state, Origin origin) -> {
+                write(out, state.key()).number(state.epoch()).number(state.term());
+                write(out.number(state.endOffset()), state.ranges());
+                write(out, origin);
+                yield IMPORTED;
+            }
             case ShareRecord.TopicDeleted(String group, UUID topicId) -> {
                 write(out.text(group), topicId);
                 yield TOPIC_DELETED;
@@ -57,10 +64,12 @@ final class ShareCodec {
                 yield GROUP_DELETED;
             }
         };
-        return new StateRecord(
-                new byte[] {(byte) type},
-                out.toBytes(),
-                type == WRITTEN_WITH_LOSSES ? FeatureLevel.BROKER_CONFIGS : FeatureLevel.QUEUES);
+        FeatureLevel needs = switch (type) {
+            case IMPORTED -> FeatureLevel.STANDBY;
+            case WRITTEN_WITH_LOSSES -> FeatureLevel.BROKER_CONFIGS;
+            default -> FeatureLevel.QUEUES;
+        };
+        return new StateRecord(new byte[] {(byte) type}, out.toBytes(), needs);
     }
 
     /** Throws a {@link RuntimeException} when the bytes are no record of this version. */
@@ -85,6 +94,9 @@ final class ShareCodec {
                         in.number(),
                         in.number()));
             case RESET -> new ShareRecord.Reset(key(in), in.number(), origin(in));
+            case IMPORTED ->
+                new ShareRecord.Imported(
+                        new ShareState(key(in), in.number(), in.number(), in.number(), ranges(in), 0, 0), origin(in));
             case TOPIC_DELETED -> new ShareRecord.TopicDeleted(in.text(), uuid(in));
             case GROUP_DELETED -> new ShareRecord.GroupDeleted(in.text(), in.number());
             default ->
@@ -148,7 +160,7 @@ final class ShareCodec {
     }
 
     /** Offsets are distances from the range before, which are mostly small. */
-    private static void write(ByteWriter out, List<Range> ranges) {
+    static void write(ByteWriter out, List<Range> ranges) {
         out.number(ranges.size());
         long previous = 0;
         for (Range range : ranges) {
@@ -160,7 +172,7 @@ final class ShareCodec {
         }
     }
 
-    private static List<Range> ranges(ByteReader in) {
+    static List<Range> ranges(ByteReader in) {
         List<Range> ranges = new ArrayList<>();
         long previous = 0;
         for (int left = in.length(); left > 0; left--) {

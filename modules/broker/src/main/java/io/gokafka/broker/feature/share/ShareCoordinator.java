@@ -14,6 +14,7 @@ import io.gokafka.broker.coordinator.Coordinator;
 import io.gokafka.broker.coordinator.CoordinatorErrors;
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.feature.contract.QueuePositions;
 import io.gokafka.broker.feature.share.StoredShare.Origin;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.state.Decision;
@@ -203,6 +204,35 @@ final class ShareCoordinator implements Coordinator {
         }
         checkRoom(states, added);
         return records;
+    }
+
+    /**
+     * Imports positions of one group. An empty position deletes a state.
+     *
+     * @param admit runs where the changes are ordered, and refuses by throwing
+     */
+    CompletableFuture<Boolean> importPositions(
+            Map<ShareState.Key, Optional<QueuePositions.Position>> wanted, Runnable admit) {
+        return commit(
+                states -> {
+                    admit.run();
+                    List<ShareRecord> records = new ArrayList<>();
+                    long added = 0;
+                    for (var each : wanted.entrySet()) {
+                        ShareState.Key key = each.getKey();
+                        Optional<ShareState> present = states.find(key).map(StoredShare::toState);
+                        if (QueueImport.changes(each.getValue(), present)) {
+                            ShareState next = QueueImport.state(key, each.getValue(), present);
+                            records.add(new ShareRecord.Imported(next, origin(key)));
+                            added += next.ranges().size()
+                                    - present.map(state -> (long) state.ranges().size())
+                                            .orElse(-ShareStates.weightOfNew(key.group()));
+                        }
+                    }
+                    checkRoom(states, added);
+                    return records;
+                },
+                _ -> true);
     }
 
     /** Copies of all states, for figures. They may be out of date. */

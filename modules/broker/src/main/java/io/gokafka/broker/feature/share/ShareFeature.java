@@ -13,6 +13,7 @@ import io.gokafka.broker.coordinator.ImageTopics;
 import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.feature.contract.QueuePositions;
 import io.gokafka.broker.feature.contract.QueueUsage;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.feature.contract.ShareSettings;
@@ -24,6 +25,8 @@ import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.transfer.FeatureState;
 import java.time.Duration;
 import java.util.List;
 
@@ -54,6 +57,11 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
     @Override
     public void addRules(FeatureRules rules) {
         ShareRules.addTo(rules);
+    }
+
+    @Override
+    public FeatureState state() {
+        return new FeatureState(List.of(QueuePositions.KIND), List.of());
     }
 
     @Override
@@ -100,6 +108,13 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
                 Worker.of("share-progress", ProgressWatch.INTERVAL, new ProgressWatch(services, groups, meter)::look));
         context.addJob(
                 Worker.of("share-topics", ShareUpkeep.INTERVAL, new QueueTopics(services, meter, coordinators)::look));
+        context.states()
+                .add(new QueueState(
+                        new ClusterCalls(kernel),
+                        services,
+                        groups,
+                        coordinators,
+                        context.states().gate()));
         context.provide(QueueUsage.class, upkeep);
     }
 

@@ -66,34 +66,17 @@ final class ShareOffsets {
 
     /** Deletes all states of a group that is about to be deleted. Does not block. */
     CompletableFuture<Void> deleteAll(String group) {
-        return inBackground(() -> {
+        return services.inBackground(() -> {
                     services.calls().reset(new ResetShareStates(group, List.of(), List.of(), true));
                     return true;
                 })
                 .thenAccept(_ -> {});
     }
 
-    private <T> CompletableFuture<T> whileEmpty(String group, boolean create, Work<T> work) {
+    private <T> CompletableFuture<T> whileEmpty(String group, boolean create, ShareServices.Work<T> work) {
         services.requireLevel();
         checkName(group);
-        return groups.whileEmpty(group, create, () -> inBackground(work));
-    }
-
-    private interface Work<T> {
-        T run() throws InterruptedException;
-    }
-
-    /** Nobody interrupts the work: members must stay out of the group until a reset has ended. */
-    private <T> CompletableFuture<T> inBackground(Work<T> work) {
-        CompletableFuture<T> done = new CompletableFuture<>();
-        Thread.ofVirtual().name("share-offsets").start(() -> {
-            try {
-                done.complete(work.run());
-            } catch (InterruptedException | RuntimeException e) {
-                done.completeExceptionally(services.failureOf(e).toException());
-            }
-        });
-        return done;
+        return groups.whileEmpty(group, create, () -> services.inBackground(work));
     }
 
     private boolean exists(String group) throws InterruptedException {

@@ -23,6 +23,13 @@ sealed interface ShareRecord {
     /** Replaces a state by one with a new epoch, which keeps only the dead records before the start offset. */
     record Reset(ShareState.Key key, long startOffset, Origin origin) implements ShareRecord {}
 
+    /**
+     * Replaces or deletes a state for an import. Does nothing unless the state still has the epoch and the term that the decision has seen.
+     *
+     * @param state has the seen epoch and term, both 0 for no state. Its end offset is -1 for a deletion
+     */
+    record Imported(ShareState state, Origin origin) implements ShareRecord {}
+
     /** Deletes a group's states of one topic. */
     record TopicDeleted(String group, UUID topicId) implements ShareRecord {}
 

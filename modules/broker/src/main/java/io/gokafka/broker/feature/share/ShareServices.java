@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -78,6 +79,23 @@ final class ShareServices {
 
     Failure failureOf(Throwable fault) {
         return kernel.failures().toRequestException(fault).failure();
+    }
+
+    interface Work<T> {
+        T run() throws InterruptedException;
+    }
+
+    /** Nobody interrupts the work: members must stay out of the group until a reset has ended. */
+    <T> CompletableFuture<T> inBackground(Work<T> work) {
+        CompletableFuture<T> done = new CompletableFuture<>();
+        Thread.ofVirtual().name("share-offsets").start(() -> {
+            try {
+                done.complete(work.run());
+            } catch (InterruptedException | RuntimeException e) {
+                done.completeExceptionally(failureOf(e).toException());
+            }
+        });
+        return done;
     }
 
     /** Throws {@code UNSUPPORTED} while some broker is too old for share groups. */

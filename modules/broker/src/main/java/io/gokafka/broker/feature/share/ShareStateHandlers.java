@@ -56,7 +56,7 @@ final class ShareStateHandlers {
         return found.getFirst().write(writes);
     }
 
-    private static boolean isValid(Range range) {
+    static boolean isValid(Range range) {
         return range.firstOffset() >= 0
                 && range.firstOffset() <= range.lastOffset()
                 && range.lastOffset() < Long.MAX_VALUE

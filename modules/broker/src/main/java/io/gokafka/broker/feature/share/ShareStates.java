@@ -9,6 +9,7 @@ import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.feature.share.StoredShare.Origin;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -106,6 +107,7 @@ final class ShareStates implements ReplicatedState {
                     weight += share.ranges();
                 });
             case ShareRecord.Reset(ShareState.Key key, long start, Origin origin) -> begin(key, start, origin);
+            case ShareRecord.Imported(ShareState state, Origin origin) -> replace(state, origin);
             case ShareRecord.TopicDeleted(String group, UUID topicId) ->
                 delete(group, key -> key.topicId().equals(topicId));
             case ShareRecord.GroupDeleted(String group, long version) ->
@@ -119,6 +121,29 @@ final class ShareStates implements ReplicatedState {
                 find(key).map(share -> share.deadBefore(start)).orElse(List.of());
         counter++;
         add(new StoredShare(new ShareState(key, counter, 0, start, dead, 0, 0), origin), counter);
+    }
+
+    private void replace(ShareState next, Origin origin) {
+        ShareState.Key key = next.key();
+        Optional<StoredShare> present = find(key);
+        boolean isAsSeen = present.map(share -> share.epoch() == next.epoch() && share.term() == next.term())
+                .orElse(next.epoch() == 0);
+        if (!isAsSeen) {
+            return;
+        }
+        if (next.endOffset() < 0) {
+            delete(key.group(), key::equals);
+            return;
+        }
+        List<ShareState.Range> ranges = new ArrayList<>(
+                present.map(share -> share.deadBefore(next.startOffset())).orElse(List.of()));
+        ranges.addAll(next.ranges());
+        counter++;
+        add(
+                new StoredShare(
+                        new ShareState(key, counter, QueueImport.IMPORTED_TERM, next.endOffset(), ranges, 0, 0),
+                        origin),
+                counter);
     }
 
     private void add(StoredShare share, long version) {

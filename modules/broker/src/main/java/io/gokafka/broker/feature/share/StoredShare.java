@@ -5,6 +5,7 @@ import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
 import io.gokafka.api.request.WriteShareStates.Outcome;
 import io.gokafka.api.request.WriteShareStates.Write;
+import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.feature.share.OffsetRanges.Span;
 import java.util.Comparator;
 import java.util.List;
@@ -58,6 +59,10 @@ final class StoredShare {
 
     Origin origin() {
         return origin;
+    }
+
+    long epoch() {
+        return epoch;
     }
 
     long term() {

@@ -19,6 +19,7 @@ import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.FeatureState;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -40,6 +41,13 @@ public record TransactionFeature(CoordinatorClock clock) implements BrokerFeatur
     @Override
     public void addRules(FeatureRules rules) {
         TransactionRules.addTo(rules);
+    }
+
+    @Override
+    public FeatureState state() {
+        return new FeatureState(
+                List.of(),
+                List.of("Transactional ids are not copied. Start each producer anew with this cluster's address."));
     }
 
     @Override

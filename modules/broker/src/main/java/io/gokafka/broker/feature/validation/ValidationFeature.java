@@ -6,9 +6,16 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.feature.contract.SchemaDirectory;
 import io.gokafka.broker.partition.SchemaCheck;
+import io.gokafka.broker.transfer.FeatureState;
 
 /** Provides the kernel's {@link SchemaCheck}, on a broker that has a schema registry. */
 public final class ValidationFeature implements BrokerFeature {
+    /** The settings that demand schema ids travel with their topics. */
+    @Override
+    public FeatureState state() {
+        return FeatureState.NONE;
+    }
+
     @Override
     public Instance create(Settings settings, TopicDirectory topics) {
         return context -> context.find(SchemaDirectory.class).ifPresent(registry -> {

@@ -66,12 +66,14 @@ import io.gokafka.api.request.DrainBroker;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.EndTransaction;
+import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.FindSchemaVersion;
 import io.gokafka.api.request.FindTransactionCoordinator;
 import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.JoinGroup;
@@ -109,7 +111,9 @@ import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.ShareSourceSettings;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.api.request.SyncLinkSchemas;
 import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.api.request.WriteShareStates;
 import io.gokafka.api.security.AclFilter;
@@ -234,6 +238,8 @@ public final class Changes {
             case Produce _,
                     InitProducer _,
                     CopyOffsets _,
+                    ImportState _,
+                    SyncLinkSchemas _,
                     ShareFetch _,
                     ShareAcknowledge _,
                     CloseShareSession _,
@@ -273,6 +279,8 @@ public final class Changes {
                     DescribeLinks _,
                     DescribeLogs _,
                     VerifyCopy _,
+                    VerifyLink _,
+                    ExportState _,
                     DescribeShareOffsets _,
                     DescribeQueues _,
                     ListShareStates _,

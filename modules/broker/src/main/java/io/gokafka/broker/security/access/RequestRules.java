@@ -42,7 +42,9 @@ import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.EndOfTerm;
+import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.ListOffsets;
@@ -114,6 +116,8 @@ record RequestRules(TopicRules topics, FeatureRules features) {
             case DescribeFounding _, ContactBroker _, DescribeLeaders _ ->
                 who.mustBeBroker().ask(request);
             case ReportLeaders r -> who.mustBeBroker().ask(r);
+            case ImportState r -> who.mustBeBroker().ask(r);
+            case ExportState r -> who.ask(r); // each kind of state needs other rights, which its feature checks
             default -> features.apply(request, who);
         };
     }

@@ -25,8 +25,10 @@ import io.gokafka.api.request.DrainBroker;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.EndTransaction;
+import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.JoinTransaction;
@@ -47,7 +49,9 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareGroupHeartbeat;
+import io.gokafka.api.request.SyncLinkSchemas;
 import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.api.request.WriteShareStates;
 import java.time.Duration;
@@ -65,6 +69,10 @@ final class CallRules {
             PromoteTopics.class,
             ResumeLink.class,
             VerifyCopy.class,
+            VerifyLink.class,
+            ExportState.class,
+            ImportState.class,
+            SyncLinkSchemas.class,
             AlterLogLevels.class,
             AlterQuotas.class,
             AlterReplicationFactor.class,
@@ -123,7 +131,11 @@ final class CallRules {
         if (request instanceof DescribeReplicas describe) {
             return usual.plus(describe.maxWait());
         }
-        if (request instanceof CheckLink || request instanceof CreateLink || request instanceof AlterLink) {
+        if (request instanceof CheckLink
+                || request instanceof CreateLink
+                || request instanceof AlterLink
+                || request instanceof VerifyLink
+                || request instanceof SyncLinkSchemas) {
             return usual.multipliedBy(60); // the broker waits for the source
         }
         if (request instanceof RemoveBroker remove && !remove.cancel()) {

@@ -52,6 +52,7 @@ public final class TransactionValues {
             // as requests that older brokers know
             case READ_UNCOMMITTED -> io.gokafka.transport.grpc.proto.Isolation.ISOLATION_UNSPECIFIED;
             case READ_COMMITTED -> io.gokafka.transport.grpc.proto.Isolation.ISOLATION_READ_COMMITTED;
+            case READ_DELAYED -> io.gokafka.transport.grpc.proto.Isolation.ISOLATION_READ_DELAYED;
         };
     }
 
@@ -60,9 +61,10 @@ public final class TransactionValues {
         return switch (isolation) {
             case ISOLATION_UNSPECIFIED, ISOLATION_READ_UNCOMMITTED -> Isolation.READ_UNCOMMITTED;
             case ISOLATION_READ_COMMITTED -> Isolation.READ_COMMITTED;
+            case ISOLATION_READ_DELAYED -> Isolation.READ_DELAYED;
             case UNRECOGNIZED ->
                 throw new IllegalArgumentException("isolation has an unknown value: allowed are"
-                        + " ISOLATION_READ_UNCOMMITTED and ISOLATION_READ_COMMITTED");
+                        + " ISOLATION_READ_UNCOMMITTED, ISOLATION_READ_COMMITTED and ISOLATION_READ_DELAYED");
         };
     }
 

@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Requests;
 import io.gokafka.transport.kafka.api.Answers;
@@ -8,7 +9,9 @@ import io.gokafka.transport.kafka.api.AuthorizedOperations;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
+import io.gokafka.transport.kafka.api.OwnTags;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -16,7 +19,7 @@ import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClust
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The brokers of the cluster. */
+/** The brokers of the cluster; or, for a link of another gokafka, the state that {@link OwnTags} names. */
 final class DescribeClusterApi implements Api<DescribeClusterRequestData> {
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
@@ -44,6 +47,13 @@ final class DescribeClusterApi implements Api<DescribeClusterRequestData> {
 
     @Override
     public CompletableFuture<DescribeClusterResponseData> answer(DescribeClusterRequestData request, Call call) {
+        Optional<ExportState> state = OwnTags.wantedState(request);
+        if (state.isPresent()) {
+            return Answers.map(
+                    requests.submit(state.get(), call.context()),
+                    DescribeClusterApi::exported,
+                    failure -> failed(KafkaErrors.of(failure.code()), failure.message()));
+        }
         byte type = request.endpointType();
         if (type != BROKERS) {
             return CompletableFuture.completedFuture(
@@ -75,6 +85,12 @@ final class DescribeClusterApi implements Api<DescribeClusterRequestData> {
                         .setPort(node.address().port())
                         .setRack(node.rack())
                         .setIsFenced(!node.alive())));
+        return response;
+    }
+
+    private static DescribeClusterResponseData exported(ExportState.Result state) {
+        DescribeClusterResponseData response = new DescribeClusterResponseData();
+        OwnTags.putState(response, state.data());
         return response;
     }
 

@@ -171,7 +171,7 @@ final class FetchCall {
     }
 
     private Isolation isolation() {
-        return Isolations.of(request.isolationLevel());
+        return Isolations.of(request.isolationLevel(), request);
     }
 
     private void read(Fetch.@Nullable Result result, @Nullable Throwable fault) {

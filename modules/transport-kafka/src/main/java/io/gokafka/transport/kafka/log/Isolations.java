@@ -1,6 +1,8 @@
 package io.gokafka.transport.kafka.log;
 
 import io.gokafka.api.request.Isolation;
+import io.gokafka.transport.kafka.api.OwnTags;
+import org.apache.kafka.common.protocol.Message;
 
 /** Isolation levels, which Kafka's requests have as numbers. */
 final class Isolations {
@@ -8,7 +10,10 @@ final class Isolations {
 
     private Isolations() {}
 
-    static Isolation of(byte level) {
-        return level == READ_COMMITTED ? Isolation.READ_COMMITTED : Isolation.READ_UNCOMMITTED;
+    static Isolation of(byte level, Message request) {
+        if (level == READ_COMMITTED) {
+            return Isolation.READ_COMMITTED;
+        }
+        return OwnTags.wantsDelayed(request) ? Isolation.READ_DELAYED : Isolation.READ_UNCOMMITTED;
     }
 }

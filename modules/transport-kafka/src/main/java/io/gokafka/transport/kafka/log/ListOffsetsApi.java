@@ -48,7 +48,7 @@ final class ListOffsetsApi implements Api<ListOffsetsRequestData> {
     @Override
     public CompletableFuture<ListOffsetsResponseData> answer(ListOffsetsRequestData request, Call call) {
         ListOffsetsResponseData answer = new ListOffsetsResponseData();
-        Isolation isolation = Isolations.of(request.isolationLevel());
+        Isolation isolation = Isolations.of(request.isolationLevel(), request);
         List<CompletableFuture<?>> all = new ArrayList<>();
         for (ListOffsetsTopic topic : request.topics()) {
             ListOffsetsTopicResponse response = new ListOffsetsTopicResponse().setName(topic.name());

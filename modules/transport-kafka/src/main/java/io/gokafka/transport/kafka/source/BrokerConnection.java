@@ -81,6 +81,11 @@ final class BrokerConnection implements AutoCloseable {
         return version(kind) >= 0;
     }
 
+    /** Whether the version that this class sends can have tagged fields. */
+    boolean takesTags(ReadRequest<?, ?> kind) {
+        return serves(kind) && kind.key.requestHeaderVersion(version(kind)) >= 2;
+    }
+
     private short version(ReadRequest<?, ?> kind) {
         ApiVersionsResponseData.ApiVersion served = versions.apiKeys().find(kind.key.id);
         return served == null || served.maxVersion() < kind.oldest || served.minVersion() > kind.newest

@@ -86,6 +86,10 @@ final class Cluster {
         return anyBroker(broker -> connections.call(broker, kind, request));
     }
 
+    <T> T use(Connections.Exchange<T> exchange) {
+        return anyBroker(broker -> connections.use(broker, exchange));
+    }
+
     private <T> T anyBroker(Function<HostPort, T> question) {
         List<HostPort> candidates = candidates();
         int first = Math.max(0, candidates.indexOf(preferred));

@@ -1,10 +1,8 @@
 package io.gokafka.transport.kafka.source;
 
-import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.source.Outcome;
-import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceGroups;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,28 +14,29 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.message.ListGroupsRequestData;
-import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 
-/** The groups of a Kafka source. The broker that lists a group is the group's coordinator. */
+/** The groups of a Kafka source. */
 record KafkaGroups(Cluster cluster) implements SourceGroups {
-    /** Groups that commit offsets. A group without a protocol has consumers that assign their own partitions. */
-    private static final Set<String> PROTOCOLS = Set.of("consumer", "streams", "");
-
-    private static final Set<String> WITHOUT_MEMBERS = Set.of("Empty", "Dead");
-
-    private record Listed(Group group, HostPort coordinator) {}
-
     @Override
     public List<Group> list() {
-        return listed(cluster.wholeLayout()).values().stream()
-                .map(Listed::group)
-                .toList();
+        return new GroupCoordinators(cluster, cluster.wholeLayout()).list(GroupCoordinators.CONSUMERS);
+    }
+
+    @Override
+    public List<Group> shareGroups() {
+        return new GroupCoordinators(cluster, cluster.wholeLayout()).list(GroupCoordinators.WORKERS);
     }
 
     @Override
@@ -74,37 +73,13 @@ record KafkaGroups(Cluster cluster) implements SourceGroups {
 
     private Map<String, Outcome<Map<TopicPartition, CommittedOffset>>> offsets(
             Layout layout, Collection<String> groups, Function<String, OffsetFetchRequestData> request) {
-        Map<String, Listed> listed = listed(layout);
-        Map<HostPort, List<String>> byCoordinator = new HashMap<>();
-        groups.stream()
-                .distinct()
-                .map(listed::get)
-                .filter(Objects::nonNull)
-                .forEach(each -> byCoordinator
-                        .computeIfAbsent(each.coordinator(), _ -> new ArrayList<>())
-                        .add(each.group().id()));
-        var answers = Outcomes.inParallel(
-                byCoordinator.keySet(),
-                broker -> cluster.connections()
-                        .use(
-                                broker,
-                                connection ->
-                                        fetch(connection, byCoordinator.getOrDefault(broker, List.of()), request)));
-        return Outcomes.each(groups, group -> {
-            Listed known = listed.get(group);
-            return known == null ? Map.of() : Outcomes.valueOf(Outcomes.valueOf(answers, known.coordinator()), group);
-        });
-    }
-
-    private static Map<String, Outcome<Map<TopicPartition, CommittedOffset>>> fetch(
-            BrokerConnection coordinator, List<String> groups, Function<String, OffsetFetchRequestData> request)
-            throws IOException {
-        Map<String, Outcome<Map<TopicPartition, CommittedOffset>>> answers = new HashMap<>();
-        for (String group : groups) {
-            OffsetFetchResponseData answer = coordinator.call(ReadRequest.OFFSET_FETCH, request.apply(group));
-            answers.put(group, Outcomes.of(() -> offsetsIn(answer, "group '" + group + "'")));
-        }
-        return answers;
+        return new GroupCoordinators(cluster, layout)
+                .ask(
+                        groups,
+                        GroupCoordinators.CONSUMERS,
+                        (broker, group) -> offsetsIn(
+                                broker.call(ReadRequest.OFFSET_FETCH, request.apply(group)),
+                                SourceErrors.group(group)));
     }
 
     private static Map<TopicPartition, CommittedOffset> offsetsIn(OffsetFetchResponseData answer, String group) {
@@ -128,40 +103,79 @@ record KafkaGroups(Cluster cluster) implements SourceGroups {
         return offsets;
     }
 
-    /**
-     * Lists the groups of all coordinators. A group is on no broker's list while its partition of the offsets topic changes its leader. So the
-     * list counts only when those leaders are the same before and after. Where the user may not describe that topic, all brokers are asked.
-     */
-    private Map<String, Listed> listed(Layout layout) {
-        List<Layout.Route> before = coordinators(layout);
-        List<HostPort> brokers = before.isEmpty()
-                ? layout.brokers()
-                : before.stream().map(Layout.Route::leader).distinct().toList();
-        Map<String, Listed> listed = new TreeMap<>();
-        Outcomes.inParallel(brokers, this::groupsOf)
-                .forEach((broker, groups) ->
-                        groups.value().forEach(group -> listed.put(group.id(), new Listed(group, broker))));
-        if (!before.isEmpty()
-                && !before.equals(coordinators(cluster.layout(List.of(Topic.GROUP_METADATA_TOPIC_NAME))))) {
-            throw new SourceException.NoAnswer("the coordinators of the source's groups are changing");
+    @Override
+    public Map<String, Outcome<Map<TopicPartition, Long>>> startOffsets(Collection<String> groups) {
+        return new GroupCoordinators(cluster, cluster.wholeLayout())
+                .ask(groups, GroupCoordinators.WORKERS, KafkaGroups::startOffsets);
+    }
+
+    private static Map<TopicPartition, Long> startOffsets(BrokerConnection broker, String group) throws IOException {
+        DescribeShareGroupOffsetsRequestData request = new DescribeShareGroupOffsetsRequestData()
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
+                        .setGroupId(group)
+                        .setTopics(null)));
+        var answer = broker.call(ReadRequest.DESCRIBE_SHARE_OFFSETS, request).groups().stream()
+                .findFirst()
+                .orElseThrow(() -> SourceErrors.leftOut(SourceErrors.group(group)));
+        if (answer.errorCode() != Errors.GROUP_ID_NOT_FOUND.code()) {
+            SourceErrors.check(answer.errorCode(), SourceErrors.group(group), "Describe");
         }
-        return listed;
+        Map<TopicPartition, Long> starts = new TreeMap<>();
+        for (var topic : answer.topics()) {
+            for (var partition : topic.partitions()) {
+                SourceErrors.check(partition.errorCode(), SourceErrors.topic(topic.topicName()), "Describe");
+                if (partition.startOffset() >= 0) {
+                    starts.put(
+                            new TopicPartition(topic.topicName(), partition.partitionIndex()), partition.startOffset());
+                }
+            }
+        }
+        return starts;
     }
 
-    private static List<Layout.Route> coordinators(Layout layout) {
-        return layout.partitionsOf(Topic.GROUP_METADATA_TOPIC_NAME).stream()
-                .sorted()
-                .map(layout::route)
-                .toList();
+    @Override
+    public List<String> configured() {
+        return cluster.use(broker -> {
+            if (!broker.serves(ReadRequest.LIST_CONFIG_RESOURCES)) {
+                return List.of();
+            }
+            var answer = broker.call(
+                    ReadRequest.LIST_CONFIG_RESOURCES,
+                    new ListConfigResourcesRequestData().setResourceTypes(List.of(ConfigResource.Type.GROUP.id())));
+            SourceErrors.check(answer.errorCode(), "the cluster", "DescribeConfigs");
+            return answer.configResources().stream()
+                    .map(resource -> resource.resourceName())
+                    .toList();
+        });
     }
 
-    private List<Group> groupsOf(HostPort broker) {
-        ListGroupsResponseData answer =
-                cluster.connections().call(broker, ReadRequest.LIST_GROUPS, new ListGroupsRequestData());
-        SourceErrors.check(answer.errorCode(), "the groups", "Describe");
-        return answer.groups().stream()
-                .filter(group -> PROTOCOLS.contains(group.protocolType()))
-                .map(group -> new Group(group.groupId(), !WITHOUT_MEMBERS.contains(group.groupState())))
-                .toList();
+    /** Kafka before 4.1 is not asked: most of those versions would log an error for each question. */
+    @Override
+    public Map<String, Outcome<Map<String, String>>> settings(Collection<String> groups) {
+        if (groups.isEmpty() || !cluster.use(broker -> broker.serves(ReadRequest.LIST_CONFIG_RESOURCES))) {
+            return SourceGroups.super.settings(groups);
+        }
+        DescribeConfigsRequestData request = new DescribeConfigsRequestData();
+        groups.stream()
+                .distinct()
+                .forEach(group -> request.resources()
+                        .add(new DescribeConfigsResource()
+                                .setResourceType(ConfigResource.Type.GROUP.id())
+                                .setResourceName(group)
+                                .setConfigurationKeys(null)));
+        Map<String, Outcome<Map<String, String>>> answers = new HashMap<>();
+        cluster.call(ReadRequest.DESCRIBE_CONFIGS, request)
+                .results()
+                .forEach(result -> answers.put(result.resourceName(), Outcomes.of(() -> ownSettings(result))));
+        return Outcomes.each(groups, group -> Outcomes.valueOf(answers, group));
+    }
+
+    private static Map<String, String> ownSettings(DescribeConfigsResult result) {
+        SourceErrors.check(result.errorCode(), SourceErrors.group(result.resourceName()), "DescribeConfigs");
+        Map<String, String> own = new TreeMap<>();
+        result.configs().stream()
+                .filter(setting -> setting.value() != null && setting.configSource() == ConfigSource.GROUP_CONFIG.id())
+                .forEach(setting -> own.put(setting.name(), setting.value()));
+        return own;
     }
 }

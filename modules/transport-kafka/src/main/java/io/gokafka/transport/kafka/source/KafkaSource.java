@@ -2,20 +2,27 @@ package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ExportState;
 import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceAccess;
+import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceGroups;
 import io.gokafka.api.source.SourceLogs;
 import io.gokafka.api.source.SourceReader;
 import io.gokafka.api.source.SourceTopics;
+import io.gokafka.transport.kafka.api.OwnTags;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
 
 /** A Kafka cluster as a source, and its logs. */
 final class KafkaSource implements Source, SourceLogs {
@@ -48,6 +55,26 @@ final class KafkaSource implements Source, SourceLogs {
     }
 
     @Override
+    public Optional<byte[]> export(String kind, String part) {
+        DescribeClusterRequestData request = new DescribeClusterRequestData();
+        OwnTags.wantState(request, new ExportState(kind, part));
+        return cluster.use(broker -> broker.serves(ReadRequest.DESCRIBE_CLUSTER)
+                ? exported(broker.call(ReadRequest.DESCRIBE_CLUSTER, request))
+                : Optional.empty());
+    }
+
+    private static Optional<byte[]> exported(DescribeClusterResponseData answer) {
+        Errors error = Errors.forCode(answer.errorCode());
+        String why = "the source answers: " + Objects.requireNonNullElse(answer.errorMessage(), error.name());
+        return switch (error) {
+            case NONE, UNSUPPORTED_VERSION -> OwnTags.state(answer);
+            case GROUP_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
+                throw new SourceException.Refused(SourceException.Reason.RIGHTS, why);
+            default -> throw new SourceException.NoAnswer(why);
+        };
+    }
+
+    @Override
     public SourceReader openReader(String clusterId) {
         Connections own = new Connections(cluster.connections().settings());
         ofReaders.add(own);
@@ -67,12 +94,15 @@ final class KafkaSource implements Source, SourceLogs {
             BrokerConnection leader, Map<TopicPartition, Layout.Route> routes) throws IOException {
         OffsetQueries queries = new OffsetQueries(leader, routes);
         Map<TopicPartition, Outcome<Long>> ends = queries.ends();
+        Map<TopicPartition, Outcome<Long>> dueEnds = queries.dueEnds();
         Map<TopicPartition, Outcome<Long>> stableEnds = queries.stableEnds();
         Map<TopicPartition, Outcome<Long>> starts = queries.starts();
         return Outcomes.each(routes.keySet(), partition -> {
             long start = Outcomes.valueOf(starts, partition);
             long end = Math.max(start, Outcomes.valueOf(ends, partition));
-            long stableEnd = Outcomes.valueOf(stableEnds, partition);
+            long stable = Outcomes.valueOf(stableEnds, partition);
+            // A topic's delay lowers the stable end too, and is no open transaction.
+            long stableEnd = stable < Outcomes.valueOf(dueEnds, partition) ? stable : end;
             return new Bounds(
                     Objects.requireNonNull(routes.get(partition)).topicId(),
                     start,

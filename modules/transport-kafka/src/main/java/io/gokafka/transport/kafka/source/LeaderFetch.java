@@ -6,12 +6,12 @@ import io.gokafka.api.source.Fetched;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceReader;
 import io.gokafka.api.source.SourceTopics;
+import io.gokafka.transport.kafka.api.OwnTags;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -135,6 +135,21 @@ final class LeaderFetch {
                             Wanted::partition, one -> one.position().lastEpoch()));
             var ends = queries(some).endsOfEpochs(partition -> Objects.requireNonNull(epochs.get(partition)));
             decide(some, one -> one.judge(Outcomes.valueOf(ends, one.partition())));
+            for (Wanted one : some) {
+                if (!found.containsKey(one.partition())
+                        && one.isOfUnknownEpoch(Outcomes.valueOf(ends, one.partition()))) {
+                    checkLastOffset(one);
+                }
+            }
+        }
+    }
+
+    /** Reads what the leader has at the copy's last offset. */
+    private void checkLastOffset(Wanted one) throws IOException {
+        LeaderFetch probe = new LeaderFetch(cluster, leader, List.of(one.atLastOffset()), 1);
+        if (probe.fetch(probe.wanted, false, Duration.ZERO).isEmpty()) { // else the fetch itself explains the range
+            one.judgeLastOffset(probe.found.get(one.partition()))
+                    .ifPresent(verdict -> found.put(one.partition(), verdict));
         }
     }
 
@@ -166,13 +181,14 @@ final class LeaderFetch {
     /** Returns the partitions whose offsets are out of range. */
     private List<Wanted> fetch(List<Wanted> some, boolean isById, Duration maxWait) throws IOException {
         long limit = (long) maxBytes + SourceReader.MAX_BATCH_BYTES + (some.size() + 1L) * OVERHEAD_PER_PARTITION;
+        var kind = isById ? ReadRequest.FETCH_BY_ID : ReadRequest.FETCH_BY_NAME;
+        FetchRequestData request = request(some, maxWait);
+        if (leader.takesTags(kind)) {
+            OwnTags.wantDelayed(request);
+        }
         FetchResponseData answer;
         try {
-            answer = leader.call(
-                    isById ? ReadRequest.FETCH_BY_ID : ReadRequest.FETCH_BY_NAME,
-                    request(some, maxWait),
-                    (int) Math.min(limit, Integer.MAX_VALUE - 8),
-                    maxWait);
+            answer = leader.call(kind, request, (int) Math.min(limit, Integer.MAX_VALUE - 8), maxWait);
         } catch (Wire.TooLarge _) {
             throw new Oversized();
         }
@@ -211,16 +227,18 @@ final class LeaderFetch {
         return FetchedRecords.of(part, one.position().offset());
     }
 
-    /** Without a session, and read_uncommitted. */
+    /** Without a session, and read_uncommitted. The order gives each partition its turn, so a topic may stand in the request several times. */
     private FetchRequestData request(List<Wanted> some, Duration maxWait) {
         int partitionBytes = Math.min(maxBytes, Math.max(MIN_PARTITION_BYTES, maxBytes / some.size()));
-        Map<String, FetchTopic> topics = new LinkedHashMap<>();
+        List<FetchTopic> topics = new ArrayList<>();
         for (Wanted one : some) {
-            topics.computeIfAbsent(
-                            one.partition().topic(),
-                            name -> new FetchTopic()
-                                    .setTopic(name)
-                                    .setTopicId(Uuids.of(one.route().topicId())))
+            if (topics.isEmpty()
+                    || !topics.getLast().topic().equals(one.partition().topic())) {
+                topics.add(new FetchTopic()
+                        .setTopic(one.partition().topic())
+                        .setTopicId(Uuids.of(one.route().topicId())));
+            }
+            topics.getLast()
                     .partitions()
                     .add(new FetchPartition()
                             .setPartition(one.partition().partition())
@@ -232,6 +250,6 @@ final class LeaderFetch {
                 .setMaxWaitMs(Math.toIntExact(maxWait.toMillis()))
                 .setMinBytes(1)
                 .setMaxBytes(maxBytes)
-                .setTopics(List.copyOf(topics.values()));
+                .setTopics(topics);
     }
 }

@@ -1,8 +1,10 @@
 package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.SourceLogs.EpochEnd;
+import io.gokafka.transport.kafka.api.OwnTags;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,26 +25,37 @@ record OffsetQueries(BrokerConnection leader, Map<TopicPartition, Layout.Route> 
     private static final int CONSUMER = -1;
 
     Map<TopicPartition, Outcome<Long>> starts() throws IOException {
-        return list(ListOffsetsRequest.EARLIEST_TIMESTAMP, IsolationLevel.READ_UNCOMMITTED);
+        return list(ListOffsetsRequest.EARLIEST_TIMESTAMP, Isolation.READ_UNCOMMITTED);
     }
 
+    /** The high watermarks. */
     Map<TopicPartition, Outcome<Long>> ends() throws IOException {
-        return list(ListOffsetsRequest.LATEST_TIMESTAMP, IsolationLevel.READ_UNCOMMITTED);
+        return list(ListOffsetsRequest.LATEST_TIMESTAMP, Isolation.READ_DELAYED);
+    }
+
+    /** The ends of what a consumer can read now. */
+    Map<TopicPartition, Outcome<Long>> dueEnds() throws IOException {
+        return list(ListOffsetsRequest.LATEST_TIMESTAMP, Isolation.READ_UNCOMMITTED);
     }
 
     Map<TopicPartition, Outcome<Long>> stableEnds() throws IOException {
-        return list(ListOffsetsRequest.LATEST_TIMESTAMP, IsolationLevel.READ_COMMITTED);
+        return list(ListOffsetsRequest.LATEST_TIMESTAMP, Isolation.READ_COMMITTED);
     }
 
-    private Map<TopicPartition, Outcome<Long>> list(long timestamp, IsolationLevel isolation) throws IOException {
+    private Map<TopicPartition, Outcome<Long>> list(long timestamp, Isolation isolation) throws IOException {
         Map<String, List<ListOffsetsPartition>> byTopic = new HashMap<>();
         routes.forEach((partition, route) -> byTopic.computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
                 .add(new ListOffsetsPartition()
                         .setPartitionIndex(partition.partition())
                         .setCurrentLeaderEpoch(route.leaderEpoch())
                         .setTimestamp(timestamp)));
+        IsolationLevel level =
+                isolation == Isolation.READ_COMMITTED ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
         ListOffsetsRequestData request =
-                new ListOffsetsRequestData().setReplicaId(CONSUMER).setIsolationLevel(isolation.id());
+                new ListOffsetsRequestData().setReplicaId(CONSUMER).setIsolationLevel(level.id());
+        if (isolation == Isolation.READ_DELAYED && leader.takesTags(ReadRequest.LIST_OFFSETS)) {
+            OwnTags.wantDelayed(request);
+        }
         byTopic.forEach((name, partitions) ->
                 request.topics().add(new ListOffsetsTopic().setName(name).setPartitions(partitions)));
         Map<TopicPartition, Outcome<Long>> offsets = new HashMap<>();

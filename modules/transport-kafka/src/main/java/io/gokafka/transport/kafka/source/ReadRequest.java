@@ -7,14 +7,20 @@ import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ListConfigResourcesRequestData;
+import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -72,6 +78,14 @@ final class ReadRequest<Q extends ApiMessage, R extends ApiMessage> {
     static final ReadRequest<DescribeUserScramCredentialsRequestData, DescribeUserScramCredentialsResponseData>
             DESCRIBE_USERS = new ReadRequest<>(
                     ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, 0, DescribeUserScramCredentialsResponseData::new);
+
+    static final ReadRequest<DescribeClusterRequestData, DescribeClusterResponseData> DESCRIBE_CLUSTER =
+            new ReadRequest<>(ApiKeys.DESCRIBE_CLUSTER, 0, 0, DescribeClusterResponseData::new);
+    static final ReadRequest<DescribeShareGroupOffsetsRequestData, DescribeShareGroupOffsetsResponseData>
+            DESCRIBE_SHARE_OFFSETS = new ReadRequest<>(
+                    ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, DescribeShareGroupOffsetsResponseData::new);
+    static final ReadRequest<ListConfigResourcesRequestData, ListConfigResourcesResponseData> LIST_CONFIG_RESOURCES =
+            new ReadRequest<>(ApiKeys.LIST_CONFIG_RESOURCES, 1, 1, ListConfigResourcesResponseData::new);
 
     final ApiKeys key;
     final short oldest;

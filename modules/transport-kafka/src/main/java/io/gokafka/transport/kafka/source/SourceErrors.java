@@ -56,6 +56,10 @@ final class SourceErrors {
         return "topic '" + name + "'";
     }
 
+    static String group(String name) {
+        return "group '" + name + "'";
+    }
+
     static SourceException missing(String resource) {
         return new Refused(Reason.MISSING, "the source has no " + resource);
     }

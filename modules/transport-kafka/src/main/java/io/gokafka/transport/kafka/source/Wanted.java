@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.source.Fetched;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceLogs;
@@ -8,6 +9,7 @@ import io.gokafka.api.source.SourceReader;
 import io.gokafka.api.source.SourceTopics;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A partition in a fetch, and the rules that say whether the source's log continues the copy.
@@ -39,10 +41,45 @@ record Wanted(TopicPartition partition, SourceReader.Position position, Layout.R
             return Optional.of(new Fetched.Failed(new SourceException.NoAnswer("the source's leader of " + partition
                     + " does not know where epoch " + position.lastEpoch() + " ends")));
         }
-        // A log without the epoch has other records at the copy's last offsets, even when that log is longer.
-        return known.epoch() != position.lastEpoch() || known.endOffset() < position.offset()
-                ? Optional.of(new Fetched.Diverged(Math.min(known.endOffset(), position.offset())))
+        return known.endOffset() < position.offset()
+                ? Optional.of(new Fetched.Diverged(known.endOffset()))
                 : Optional.empty();
+    }
+
+    /**
+     * Whether the leader's log lacks the epoch of the copy's last batch. Either that log has other records there, after an unclean election. Or
+     * compaction had removed the whole epoch before a reassignment made that replica.
+     */
+    boolean isOfUnknownEpoch(SourceLogs.EpochEnd known) {
+        return known.epoch() != position.lastEpoch();
+    }
+
+    /** The same partition from the copy's last offset on. */
+    Wanted atLastOffset() {
+        long last = Math.max(0, position.offset() - 1);
+        return new Wanted(
+                partition, new SourceReader.Position(position.topicId(), last, SourceLogs.NO_EPOCH), route, true);
+    }
+
+    /** Tells the two cases of {@link #isOfUnknownEpoch} apart, by the first batch from the copy's last offset on. */
+    Optional<Fetched> judgeLastOffset(@Nullable Fetched read) {
+        if (read instanceof Fetched.Batches some && !some.batches().isEmpty()) {
+            RecordBatch first = some.batches().getFirst();
+            boolean isAnother = first.baseOffset() < position.offset()
+                    ? first.leaderEpoch() != position.lastEpoch()
+                    : first.leaderEpoch() < position.lastEpoch();
+            return isAnother
+                    ? Optional.of(new Fetched.Diverged(Math.min(first.baseOffset(), position.offset())))
+                    : Optional.empty();
+        }
+        if (read instanceof Fetched.Batches none && none.end() == position.offset()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                read instanceof Fetched.Failed
+                        ? read
+                        : new Fetched.Failed(new SourceException.NoAnswer("the source's leader of " + partition
+                                + " does not know epoch " + position.lastEpoch() + ", and sends no later record")));
     }
 
     /** What an offset out of range means, given the partition's bounds afterwards. */

@@ -62,8 +62,23 @@ final class SourceRulesTest {
         assertEquals(Optional.empty(), atOffset70InEpoch5(6).judge(new EpochEnd(5, 70)));
         assertEquals(
                 Optional.of(new Fetched.Diverged(69)), atOffset70InEpoch5(6).judge(new EpochEnd(5, 69)));
-        assertEquals(
-                Optional.of(new Fetched.Diverged(70)), atOffset70InEpoch5(6).judge(new EpochEnd(4, 100)));
+    }
+
+    @Test
+    void anEpochThatTheLeaderLacksIsLostOnlyIfOtherRecordsStandInItsPlace() {
+        Wanted copy = atOffset70InEpoch5(6);
+        assertTrue(copy.isOfUnknownEpoch(new EpochEnd(4, 100)));
+        assertEquals(Optional.of(new Fetched.Diverged(69)), copy.judgeLastOffset(firstBatch(69, 4)));
+        assertEquals(Optional.of(new Fetched.Diverged(70)), copy.judgeLastOffset(firstBatch(80, 4)));
+        assertEquals(Optional.empty(), copy.judgeLastOffset(firstBatch(100, 6)), "compaction has removed the epoch");
+        assertInstanceOf(
+                Fetched.Failed.class,
+                copy.judgeLastOffset(new Fetched.Batches(List.of(), 0, 120, 120))
+                        .orElseThrow());
+    }
+
+    private static Fetched firstBatch(long offset, int epoch) {
+        return new Fetched.Batches(List.of(Hole.of(epoch, offset, 1, 0)), 0, 120, 120);
     }
 
     @Test

@@ -60,7 +60,8 @@ public final class GroupRecordCodec {
             case GroupRecord.Offset(String group, TopicPartition p, var offset) ->
                 new StateRecord(
                         key(OFFSET, group).text(p.topic()).number(p.partition()).toBytes(),
-                        value(offset.map(OffsetCodec::write)));
+                        value(offset.map(OffsetCodec::write)),
+                        offset.filter(StoredOffset::isCopied).isPresent() ? FeatureLevel.STANDBY : FeatureLevel.BASE);
             case GroupRecord.Header(String group, var header) ->
                 new StateRecord(
                         key(HEADER, group).toBytes(),

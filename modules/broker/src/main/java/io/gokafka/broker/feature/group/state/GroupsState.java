@@ -171,7 +171,7 @@ public final class GroupsState implements ReplicatedState {
     }
 
     private StoredOffset compact(StoredOffset stored) {
-        return new StoredOffset(stored.offset(), marks.of(stored.topic()));
+        return new StoredOffset(stored.offset(), marks.of(stored.topic()), stored.isCopied());
     }
 
     private static List<GroupRecord> recordsOf(ByteReader image) {

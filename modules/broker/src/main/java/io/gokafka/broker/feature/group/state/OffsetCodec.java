@@ -15,18 +15,21 @@ import java.util.UUID;
  * version 1  offset, metadata, commit time
  * version 2  also the term
  * version 3  also the topic's id (16 bytes behind their count), index of the metadata
+ * version 4  as version 3, for a copied offset; from feature level 13 on
  * </pre>
  */
 public final class OffsetCodec {
     /** The newest. */
-    public static final int VERSION = 3;
+    public static final int VERSION = 4;
+
+    private static final int WITH_TOPIC = 3;
 
     private OffsetCodec() {}
 
     /** What is of no known topic is kept as it was stored. */
     public static ByteWriter write(StoredOffset stored) {
         CommittedOffset offset = stored.offset();
-        int version = stored.topic().isPresent() ? VERSION : offset.term() < 0 ? 1 : 2;
+        int version = versionOf(stored);
         ByteWriter to = new ByteWriter()
                 .number(version)
                 .number(offset.offset())
@@ -39,6 +42,13 @@ public final class OffsetCodec {
         return to;
     }
 
+    private static int versionOf(StoredOffset stored) {
+        if (stored.topic().isEmpty()) {
+            return stored.offset().term() < 0 ? 1 : 2;
+        }
+        return stored.isCopied() ? VERSION : WITH_TOPIC;
+    }
+
     public static StoredOffset read(ByteReader from, int version) {
         long offset = from.number();
         String metadata = from.text();
@@ -46,7 +56,8 @@ public final class OffsetCodec {
         long term = version == 1 ? -1 : from.number();
         return new StoredOffset(
                 new CommittedOffset(offset, metadata, commitTime, term),
-                version < VERSION ? Optional.empty() : Optional.of(readMark(from)));
+                version < WITH_TOPIC ? Optional.empty() : Optional.of(readMark(from)),
+                version == VERSION);
     }
 
     static void write(ByteWriter to, TopicMark topic) {

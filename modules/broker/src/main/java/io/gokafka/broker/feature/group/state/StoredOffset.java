@@ -9,5 +9,11 @@ import java.util.Optional;
  *
  * @param offset what was committed
  * @param topic the topic; empty when it was stored before topics were noted: it is of any topic of the name
+ * @param isCopied whether an import has stored the offset. Such an offset has a topic
  */
-public record StoredOffset(CommittedOffset offset, Optional<TopicMark> topic) {}
+public record StoredOffset(CommittedOffset offset, Optional<TopicMark> topic, boolean isCopied) {
+    /** An offset that a client has committed. */
+    public StoredOffset(CommittedOffset offset, Optional<TopicMark> topic) {
+        this(offset, topic, false);
+    }
+}

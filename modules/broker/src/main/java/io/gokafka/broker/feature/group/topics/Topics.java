@@ -59,6 +59,11 @@ public final class Topics {
         return view.mark(topic);
     }
 
+    /** See {@link TopicView#isCopy}. */
+    public boolean isCopy(String topic) {
+        return view.isCopy(topic);
+    }
+
     /** Whether what is stored is of a topic that is known to be deleted. */
     public boolean isGone(StoredOffset stored) {
         return stored.topic().filter(view::isGone).isPresent();

@@ -6,46 +6,68 @@ import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.topic.SchemaSettings;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
+import io.gokafka.broker.transfer.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A source topic's settings as a copy gets them. The source's defaults are copied too, because this cluster's retention may be shorter.
  *
  * @param followed the settings that the copy has for as long as it is a copy
- * @param leftOut the settings that this cluster refuses, and those that demand a schema id, as {@code name=value}
+ * @param unset the settings that are copied only while the source's topic sets them, such as the switch of dead letters
+ * @param leftOut the settings that this cluster refuses, and those that demand a schema id that this cluster lacks, as {@code name=value}
  */
-record CopiedSettings(Map<String, String> followed, List<String> leftOut) {
+record CopiedSettings(Map<String, String> followed, Set<String> unset, List<String> leftOut) {
     private static final String MIN_IN_SYNC = "min.insync.replicas";
+    private static final Set<String> OF_REPLICAS = Set.of(MIN_IN_SYNC, "unclean.leader.election.enable");
     private static final String CLEANUP = "cleanup.policy";
     private static final String RETENTION_BYTES = "retention.bytes";
 
     /** Kafka before 3.6 has one limit for the past and the future. */
     private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
 
-    static CopiedSettings of(SourceTopics.Settings source) {
+    /** @param hasSchemas whether the link copies the source's schemas */
+    static CopiedSettings of(SourceTopics.Settings source, boolean hasSchemas) {
         Map<String, String> followed = new TreeMap<>();
         List<String> leftOut = new ArrayList<>();
+        Set<String> unset = new TreeSet<>();
         translated(source.effective()).forEach((name, value) -> {
-            boolean isFollowed = TopicSetting.isFollowedByLinks(name);
-            if (!isFollowed && !source.overridden().contains(name)) {
-                return;
-            }
             // Producers would be refused after the promotion unless this cluster's registry had the source's ids.
-            if (!isAllowed(name, value) || SchemaSettings.contains(name)) {
+            boolean lacksSchemas = SchemaSettings.contains(name) && !hasSchemas;
+            boolean isCopied = TopicSetting.hasEffect(name) && !OF_REPLICAS.contains(name) && !lacksSchemas;
+            if (!TopicSetting.isFollowedByLinks(name) && !source.overridden().contains(name)) {
+                if (isCopied) {
+                    unset.add(name);
+                }
+            } else if (lacksSchemas || !isAllowed(name, value)) {
                 leftOut.add(Printable.text(name + "=" + value));
-            } else if (isFollowed) {
+            } else if (isCopied) {
                 followed.put(name, value);
             }
         });
-        return new CopiedSettings(followed, leftOut);
+        return new CopiedSettings(followed, unset, leftOut);
+    }
+
+    /** What is left out of a topic. */
+    List<Finding> findings(String topic) {
+        return leftOut.stream()
+                .map(setting -> Finding.of(
+                        Finding.Kind.NOTE,
+                        "The setting " + setting
+                                + (SchemaSettings.contains(setting.split("=", 2)[0])
+                                        ? " needs the source's schemas, and is left out for"
+                                        : " is not supported, and is left out for"),
+                        topic))
+                .toList();
     }
 
     /** The settings of a new copy. Producers would fail after the promotion if {@code min.insync.replicas} were above the replicas here. */
-    static Map<String, String> ofNewCopy(SourceTopics.Settings source, int replicas) {
-        Map<String, String> configs = new TreeMap<>(of(source).followed());
+    static Map<String, String> ofNewCopy(SourceTopics.Settings source, boolean hasSchemas, int replicas) {
+        Map<String, String> configs = new TreeMap<>(of(source, hasSchemas).followed());
         String inSync = source.effective().getOrDefault(MIN_IN_SYNC, "");
         if (inSync.matches("[1-9]\\d{0,3}") && Integer.parseInt(inSync) <= replicas) {
             configs.put(MIN_IN_SYNC, inSync);

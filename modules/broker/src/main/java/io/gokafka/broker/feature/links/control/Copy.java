@@ -2,10 +2,12 @@ package io.gokafka.broker.feature.links.control;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.source.Outcome;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceLogs;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.CopyState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -19,20 +21,31 @@ import java.util.stream.Stream;
  * @param partitions those whose leaders have answered, by number
  */
 record Copy(CopySet record, int partitionCount, List<CopyStatus> partitions) {
-    /** The existing topics of a link, by name. */
+    /** The existing topics of a link, by name. A promoted topic has no partitions here. */
     static List<Copy> allOf(ClusterImage image, UUID link, Map<ClusterImage.PartitionKey, CopyStatus> reports) {
-        List<Copy> copies = new ArrayList<>();
-        for (CopySet record : image.links().copiesOf(link)) {
-            image.topic(record.topic())
-                    .ifPresent(topic -> copies.add(new Copy(
-                            record,
-                            topic.partitionCount(),
-                            IntStream.range(0, record.state() == CopyState.PROMOTED ? 0 : topic.partitionCount())
-                                    .mapToObj(p -> new ClusterImage.PartitionKey(topic.id(), p))
-                                    .flatMap(key -> Stream.ofNullable(reports.get(key)))
-                                    .toList())));
-        }
-        return copies;
+        return image.links().copiesOf(link).stream()
+                .flatMap(record -> of(image, record, record.state() == CopyState.PROMOTED ? Map.of() : reports))
+                .toList();
+    }
+
+    /** The promoted topics of a link. The ends of their partitions are those at the promotion. */
+    static List<Copy> promotedOf(ClusterImage image, UUID link, Map<ClusterImage.PartitionKey, CopyStatus> reports) {
+        return image.links().copiesOf(link).stream()
+                .filter(record -> record.state() == CopyState.PROMOTED)
+                .flatMap(record -> of(image, record, reports))
+                .toList();
+    }
+
+    private static Stream<Copy> of(
+            ClusterImage image, CopySet record, Map<ClusterImage.PartitionKey, CopyStatus> reports) {
+        return image.topic(record.topic()).stream()
+                .map(topic -> new Copy(
+                        record,
+                        topic.partitionCount(),
+                        IntStream.range(0, topic.partitionCount())
+                                .mapToObj(p -> new ClusterImage.PartitionKey(topic.id(), p))
+                                .flatMap(key -> Stream.ofNullable(reports.get(key)))
+                                .toList()));
     }
 
     String name() {
@@ -63,5 +76,13 @@ record Copy(CopySet record, int partitionCount, List<CopyStatus> partitions) {
 
     Stream<TopicPartition> allPartitions() {
         return IntStream.range(0, partitionCount).mapToObj(p -> new TopicPartition(name(), p));
+    }
+
+    /** Asks the source where the partitions of some copies start and end. */
+    static Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds(Source source, List<Copy> copies) {
+        return copies.isEmpty()
+                ? Map.of()
+                : source.logs()
+                        .bounds(copies.stream().flatMap(Copy::allPartitions).toList());
     }
 }

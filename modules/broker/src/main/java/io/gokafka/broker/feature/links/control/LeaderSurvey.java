@@ -9,6 +9,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.CopyState;
 import io.gokafka.broker.metadata.LinksImage;
+import io.gokafka.broker.transfer.ClusterCalls;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -3,59 +3,76 @@ package io.gokafka.broker.feature.links.control;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.source.Fetched;
 import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceAccess;
 import io.gokafka.api.source.SourceException;
-import io.gokafka.api.source.SourceGroups;
 import io.gokafka.api.source.SourceLogs;
 import io.gokafka.api.source.SourceReader;
 import io.gokafka.api.source.SourceTopics;
+import io.gokafka.broker.feature.contract.GroupOffsets;
+import io.gokafka.broker.feature.contract.QueuePositions;
+import io.gokafka.broker.feature.contract.RegistryContent;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.metadata.LinkSource;
 import io.gokafka.broker.request.KernelServices;
-import io.gokafka.broker.topic.SchemaSettings;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.transfer.AclRules;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.ImportTerms;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Gatherers;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out what a link would copy, and what stands in its way. Only reads the source. For one thread and one use. */
 final class LinkCheck {
     private static final int MOST_REASONS = 3;
-    private static final int PROBES = 4;
-    private static final int PROBE_BYTES = 1 << 20;
-    private static final Duration PROBE_WAIT = Duration.ofMillis(250);
+    private static final int PROBES_AT_ONCE = 16;
+    private static final Duration PROBE_WAIT = Duration.ofMillis(50);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(20);
 
+    private final LinkParts parts;
     private final KernelServices kernel;
     private final Source source;
     private final LinkScope scope;
     private final ClusterImage image;
     private final List<String> notes = new ArrayList<>();
     private final List<String> obstacles = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
 
     /** The topics by what the source has refused for them. */
     private final Map<String, Set<String>> refused = new TreeMap<>();
 
-    LinkCheck(KernelServices kernel, Source source, LinkScope scope) {
-        this.kernel = kernel;
+    LinkCheck(LinkParts parts, Source source, LinkScope scope) {
+        this.parts = parts;
+        this.kernel = parts.cluster().kernel();
         this.source = source;
         this.scope = scope;
         this.image = kernel.metadata().image();
     }
 
     /** Throws {@link SourceException} when the source does not answer, or refuses the login. */
-    CheckLink.Result run() {
+    CheckLink.Result run() throws InterruptedException {
         String clusterId = source.topics().clusterId();
         if (clusterId.equals(kernel.directory().publicClusterId())) {
             throw Refusals.invalid(
@@ -71,19 +88,56 @@ final class LinkCheck {
         List<CheckLink.Topic> sized = measure(topics, clusterId);
         refused.forEach(
                 (why, which) -> obstacles.add("The source refuses to give " + Refusals.some(which) + ": " + why));
-        int groups = countGroups(Set.copyOf(names));
-        AccessPlan access = access();
-        notes.addAll(access.notes());
-        obstacles.addAll(access.obstacles());
+        ImportRound state = compareState(topics, clusterId);
+        findings.addAll(state.findings());
+        obstacles.addAll(Findings.sentences(findings, LinkCheck::isObstacle));
+        notes.addAll(Findings.sentences(
+                findings,
+                finding -> !isObstacle(finding)
+                        && (finding.kind() == Finding.Kind.MISSING || finding.kind() == Finding.Kind.FAILED)));
+        notes.addAll(LeftOut.sentences(scope, findings, parts.states()));
+        notes.removeIf(note -> note.startsWith(LeftOut.PASSWORDS));
         return new CheckLink.Result(
                 clusterId,
                 sized,
-                groups,
-                access.acls().size(),
-                access.quotas().size(),
-                missingUsers(),
+                state.tally(GroupOffsets.class).parts(),
+                state.tally(AclRules.class).differences(),
+                state.tally(SourceAccess.Quotas.class).entries(),
+                findings.stream()
+                        .filter(finding -> finding.text().equals(LeftOut.PASSWORDS))
+                        .map(Finding::item)
+                        .toList(),
                 notes,
-                obstacles);
+                obstacles,
+                state.tally(QueuePositions.class).parts(),
+                state.tally(RegistryContent.class).entries());
+    }
+
+    /** The source's refusal of something that the link's flags ask for stands in the way. */
+    private static boolean isObstacle(Finding finding) {
+        return finding.kind() == Finding.Kind.OBSTACLE
+                || (finding.kind() == Finding.Kind.MISSING && finding.text().startsWith(ImportRound.CANNOT_COPY));
+    }
+
+    /** A dry run of a link that has copied all records. */
+    private ImportRound compareState(List<SourceTopics.Topic> topics, String clusterId) throws InterruptedException {
+        Map<String, ImportTerms.Copy> copies = new TreeMap<>();
+        topics.forEach(topic -> copies.put(
+                topic.name(),
+                new ImportTerms.Copy(
+                        SourceTopics.NO_ID,
+                        partitions(topic).collect(Collectors.toMap(TopicPartition::partition, _ -> Long.MAX_VALUE)))));
+        LinkSet link = new LinkSet(
+                new UUID(0, 0), "check", new LinkSource("", List.of(), Map.of(), clusterId), scope, false, 0);
+        ImportRound round = new ImportRound(parts, link, copies, ImportRound.Mode.COMPARE);
+        var _ = new StateCopier(parts).copy(round, source);
+        try {
+            var _ = SchemaCopier.copy(round, source, image.level().includes(FeatureLevel.STANDBY));
+        } catch (SourceException | RequestException e) {
+            // Without an answer nobody knows whether ids clash.
+            obstacles.add("The schemas cannot be compared: " + Refusals.text(e) + ". Try again, or add --no-schemas.");
+        }
+        return round;
     }
 
     private void checkRoom(List<String> names) {
@@ -103,18 +157,20 @@ final class LinkCheck {
     }
 
     private void checkSettings(List<String> names) {
-        Map<String, Set<String>> leftOut = new TreeMap<>();
+        boolean hasSchemas = unlessRefused(() -> TopicFollower.copiesSchemas(scope, image, source), false);
         source.topics()
                 .settings(names)
-                .forEach((topic, outcome) -> valueOf(topic, outcome)
-                        .ifPresent(settings -> CopiedSettings.of(settings)
-                                .leftOut()
-                                .forEach(setting -> leftOut.computeIfAbsent(setting, _ -> new TreeSet<>())
-                                        .add(topic))));
-        leftOut.forEach((setting, topics) -> notes.add("The setting " + setting
-                + (SchemaSettings.contains(setting.substring(0, setting.indexOf('=')))
-                        ? " is left out for " + Refusals.some(topics) + ". Set it after 'gokafka schemas import'."
-                        : " is not supported, and is left out for " + Refusals.some(topics) + ".")));
+                .forEach((topic, outcome) -> valueOf(topic, outcome).ifPresent(settings -> {
+                    findings.addAll(CopiedSettings.of(settings, hasSchemas).findings(topic));
+                    String largest = settings.effective().getOrDefault("max.message.bytes", "");
+                    if (largest.matches("\\d{1,18}") && Long.parseLong(largest) > SourceReader.MAX_BATCH_BYTES) {
+                        findings.add(Finding.of(
+                                Finding.Kind.NOTE,
+                                "A batch above " + (SourceReader.MAX_BATCH_BYTES >> 20)
+                                        + " MiB would stop its partition, and the source allows such batches in",
+                                topic));
+                    }
+                }));
     }
 
     private List<CheckLink.Topic> measure(List<SourceTopics.Topic> topics, String clusterId) {
@@ -143,70 +199,57 @@ final class LinkCheck {
                 .toList();
     }
 
-    /** Only a fetch shows whether the link's user may read a topic. A fetch at the end costs the source nothing. */
+    /** Reads the first batch of each partition. Only that shows whether the link's user may read the topic, and whether the format is too old. */
     private void probe(Map<TopicPartition, SourceLogs.Bounds> bounds, String clusterId) {
+        Deque<TopicPartition> waiting = new ArrayDeque<>(bounds.keySet().stream()
+                .sorted(Comparator.comparingInt(TopicPartition::partition).thenComparing(TopicPartition::topic))
+                .filter(partition -> partition.partition() == 0 || hasRecords(bounds.get(partition)))
+                .toList());
         Map<TopicPartition, SourceReader.Position> open = new HashMap<>();
-        bounds.forEach((partition, found) -> {
-            if (partition.partition() == 0) {
-                open.put(partition, new SourceReader.Position(found.topicId(), found.end(), SourceLogs.NO_EPOCH));
-            }
-        });
+        long deadline = parts.nanos().getAsLong() + PROBE_TIMEOUT.toNanos();
         try (SourceReader reader = source.logs().openReader(clusterId)) {
-            for (int i = 0; i < PROBES && !open.isEmpty(); i++) {
-                reader.fetch(Map.copyOf(open), PROBE_BYTES, PROBE_WAIT).forEach((partition, fetched) -> {
-                    open.remove(partition);
-                    if (fetched instanceof Fetched.Failed(SourceException.Refused refusal)) {
-                        noteRefusal(partition.topic(), refusal);
+            while (!(waiting.isEmpty() && open.isEmpty()) && parts.nanos().getAsLong() - deadline < 0) {
+                while (open.size() < PROBES_AT_ONCE && !waiting.isEmpty()) {
+                    SourceLogs.Bounds log = Objects.requireNonNull(bounds.get(waiting.getFirst()));
+                    open.put(
+                            waiting.removeFirst(),
+                            new SourceReader.Position(log.topicId(), log.start(), SourceLogs.NO_EPOCH));
+                }
+                Map<TopicPartition, Fetched> answers = reader.fetch(Map.copyOf(open), 1, PROBE_WAIT);
+                // An answer has room for one batch. The other partitions of that answer are asked again.
+                boolean wasFull = answers.values().stream().anyMatch(fetched -> !isEmpty(fetched));
+                answers.forEach((partition, fetched) -> {
+                    if (!(wasFull && isEmpty(fetched) && hasRecords(bounds.get(partition)))) {
+                        open.remove(partition);
+                        judge(partition, fetched);
                     }
                 });
             }
         }
-    }
-
-    private int countGroups(Set<String> topics) {
-        if (scope.groups().isEmpty() || topics.isEmpty()) {
-            return 0;
-        }
-        try {
-            List<String> groups = source.groups().list().stream()
-                    .map(SourceGroups.Group::id)
-                    .filter(new NamePatterns(scope.groups()))
-                    .toList();
-            return (int) groups.stream()
-                    .gather(Gatherers.windowFixed(OffsetCopier.GROUPS_AT_ONCE))
-                    .flatMap(some -> source.groups().offsets(some).values().stream())
-                    .filter(offsets ->
-                            offsets.value().keySet().stream().anyMatch(each -> topics.contains(each.topic())))
-                    .count();
-        } catch (SourceException.Refused e) {
-            obstacles.add("The source refuses to give the offsets of groups: " + Refusals.text(e));
-        } catch (SourceException.NoAnswer e) {
-            notes.add("The groups are not counted: " + Refusals.text(e));
-        }
-        return 0;
-    }
-
-    private AccessPlan access() {
-        try {
-            return AccessPlan.of(
-                    source.access(),
-                    scope,
-                    image.security(),
-                    kernel.security().authorizer().mode());
-        } catch (SourceException.Refused e) {
-            return new AccessPlan(
-                    List.of(),
-                    Map.of(),
-                    List.of(),
-                    List.of("The source refuses to give ACLs or quotas: " + Refusals.text(e)));
+        if (!waiting.isEmpty() || !open.isEmpty()) {
+            notes.add("The first batches of " + Refusals.plural(waiting.size() + open.size(), "partition")
+                    + " were not read within " + PROBE_TIMEOUT.toSeconds() + " s.");
         }
     }
 
-    private List<String> missingUsers() {
-        Set<String> here = Set.copyOf(kernel.security().users().names());
-        return unlessRefused(source.access()::users, List.<String>of()).stream()
-                .filter(user -> !here.contains(user))
-                .toList();
+    private static boolean hasRecords(SourceLogs.@Nullable Bounds log) {
+        return log != null && log.start() < log.end();
+    }
+
+    private static boolean isEmpty(Fetched fetched) {
+        return fetched instanceof Fetched.Batches read && read.batches().isEmpty();
+    }
+
+    private void judge(TopicPartition partition, Fetched first) {
+        if (first instanceof Fetched.Failed(SourceException.Refused refusal)) {
+            noteRefusal(partition.topic(), refusal);
+        } else if (first instanceof Fetched.Unreadable(long _, String why)) {
+            findings.add(Finding.of(
+                    Finding.Kind.OBSTACLE,
+                    "A first batch cannot be copied (" + why + "). Delete those records at the source, or leave"
+                            + " the topics out by --exclude. The partitions are",
+                    partition.toString()));
+        }
     }
 
     /** A partition without a leader is no reason against a link. */

@@ -15,23 +15,29 @@ import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.SyncLinkSchemas;
 import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.links.copy.PartitionCopies;
+import io.gokafka.broker.feature.links.copy.RecordGate;
 import io.gokafka.broker.feature.links.source.LinkSources;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.access.Asker;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.ClusterCalls;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /** Puts the requests about links and the job of the metadata's leader into a broker. */
 public final class LinkControl {
@@ -41,7 +47,7 @@ public final class LinkControl {
             "5s",
             Duration.ofMillis(100),
             Duration.ofHours(1),
-            "How often a link copies new topics, partitions, settings, offsets of groups, ACLs and quotas. Records are copied all the time.");
+            "How often a link copies new topics, partitions, settings, groups, queues, ACLs and quotas. Records and their schemas are copied all the time.");
 
     private static final Duration TICK = Duration.ofSeconds(1);
 
@@ -54,6 +60,8 @@ public final class LinkControl {
                 DescribeLinks.class,
                 (r, who) -> who.needs(Right.cluster(Operation.DESCRIBE)).ask(r));
         rules.add(VerifyCopy.class, (r, who) -> who.needs(alter).ask(r));
+        rules.add(VerifyLink.class, (r, who) -> who.needs(alter).ask(r));
+        rules.add(SyncLinkSchemas.class, (r, who) -> who.mustBeBroker().ask(r));
         rules.add(CheckLink.class, (r, who) -> who.change(alter, r));
         rules.add(CreateLink.class, (r, who) -> change(who, r, Optional.of(r.scope()), false));
         rules.add(
@@ -78,19 +86,27 @@ public final class LinkControl {
                 : who.change(Right.cluster(Operation.ALTER), request);
     }
 
+    /** Makes the gates that let a link's records wait for their schemas, by the link's id. */
+    public static Function<UUID, RecordGate> gates(KernelServices kernel) {
+        return link -> new SchemaGate(new ClusterCalls(kernel), link, System::nanoTime);
+    }
+
     /** Adds the handlers and the job, and provides the {@link LinksReport}. */
     public static void install(FeatureContext context, Settings settings, LinkSources sources, PartitionCopies copies) {
         KernelServices kernel = context.kernel();
         ClusterCalls cluster = new ClusterCalls(kernel);
         LeaderSurvey survey = new LeaderSurvey(cluster);
-        LinksJob job = new LinksJob(new LinkRunner.Parts(
+        StateCopier.checkKinds(context.states());
+        LinkParts parts = new LinkParts(
                 cluster,
+                context.states(),
                 survey,
                 sources::open,
                 new AtomicLong()::incrementAndGet,
                 System::nanoTime,
                 InstantSource.system(),
-                settings.get(INTERVAL)));
+                settings.get(INTERVAL));
+        LinksJob job = new LinksJob(parts);
         Worker worker = Worker.of("links", TICK, job::run);
         kernel.metadata().onChange(image -> {
             if (!image.links().links().isEmpty() && kernel.metadata().isLeader()) {
@@ -103,14 +119,14 @@ public final class LinkControl {
         LinkHandlers handlers = new LinkHandlers(cluster, job, survey);
         handlers.addTo(router);
         context.provide(LinksReport.class, handlers::report);
-        SourceRequests requests = new SourceRequests(cluster, sources, copies);
+        SourceRequests requests = new SourceRequests(parts, sources, copies);
         router.addBlocking(CheckLink.class, (request, _) -> requests.check(request));
         router.addBlocking(CreateLink.class, requests::create);
         router.addBlocking(AlterLink.class, requests::alter);
         LocalCopies local = new LocalCopies(kernel, copies);
         router.addBlocking(DescribeCopies.class, (_, _) -> local.describe());
         router.addBlocking(VerifyCopy.class, (request, _) -> local.verify(request));
-        OffsetGate gate = new OffsetGate(cluster::image, cluster::term, router);
+        OffsetGate gate = new OffsetGate(context.states().gate(), router);
         router.addBlocking(CopyOffsets.class, (request, _) -> gate.commit(request));
     }
 }

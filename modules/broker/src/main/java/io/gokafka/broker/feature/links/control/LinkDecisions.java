@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What the requests about links come to, given the metadata. Pure. A refusal is a {@link RequestException}. */
 final class LinkDecisions {
@@ -103,12 +104,25 @@ final class LinkDecisions {
 
     static List<ClusterRecord> create(ClusterImage image, LinkSet link) {
         checkNew(image, link.name());
-        return List.of(link);
+        checkLevel(image, link.scope());
+        return image.level().includes(FeatureLevel.STANDBY)
+                ? List.of(
+                        link,
+                        new ClusterRecord.MarksChanged(
+                                link.id(), SchemaCopier.MARKS, List.of(SchemaCopier.GUARDED), List.of()))
+                : List.of(link);
+    }
+
+    private static void checkLevel(ClusterImage image, LinkScope scope) {
+        if (scope.skipsSchemas()) {
+            image.level().require(FeatureLevel.STANDBY, "links with --no-schemas");
+        }
     }
 
     /** The {@code source} is that of the request, with its settings stored. */
     static List<ClusterRecord> alter(ClusterImage image, AlterLink request, Optional<LinkSource> source) {
         LinkSet old = known(image, request.name());
+        request.scope().ifPresent(scope -> checkLevel(image, scope));
         source.ifPresent(next -> checkSameCluster(old, next.clusterId()));
         return List.of(new LinkSet(
                 old.id(),
@@ -157,23 +171,55 @@ final class LinkDecisions {
         return changes;
     }
 
-    static List<ClusterRecord> promote(ClusterImage image, PromoteTopics request) {
-        if (request.topics().isEmpty()) {
-            throw Refusals.invalid("name the topics to promote; * is for all");
-        }
+    /** The {@code id} is that of the promotion, if the request begins one. */
+    static List<ClusterRecord> promote(ClusterImage image, PromoteTopics request, UUID id) {
+        List<CopySet> copies = promoted(image, request);
         boolean isPaused = known(image, request.link()).isPaused();
         List<ClusterRecord> changes = new ArrayList<>();
-        for (CopySet copy : matching(image, request.link(), request.topics())) {
+        for (CopySet copy : copies) {
             CopyState next = next(copy, request.mode());
             if (next == CopyState.CATCHING_UP && isPaused) {
                 throw Refusals.invalid("link '" + request.link() + "' is paused, so its topics cannot catch up:"
                         + " resume the link, or force the promotion");
             }
-            if (next != copy.state()) {
-                changes.add(copy.withState(next));
+            if (next == CopyState.CATCHING_UP) {
+                changes.add(copy.withState(next, id.toString()));
+            } else if (next != copy.state()) {
+                changes.add(copy.withState(next, ""));
             }
         }
         return changes;
+    }
+
+    /** The topics that a request means. A promotion is cancelled as a whole. */
+    static List<CopySet> promoted(ClusterImage image, PromoteTopics request) {
+        if (request.topics().isEmpty()) {
+            throw Refusals.invalid("name the topics to promote; * is for all");
+        }
+        Set<CopySet> named = Set.copyOf(matching(image, request.link(), request.topics()));
+        Set<String> cancelled = named.stream()
+                .filter(copy -> request.mode() == PromoteTopics.Mode.CANCEL && copy.state() == CopyState.CATCHING_UP)
+                .map(CopySet::outcome)
+                .collect(Collectors.toSet());
+        return matching(image, request.link(), List.of()).stream()
+                .filter(copy -> named.contains(copy)
+                        || (copy.state() == CopyState.CATCHING_UP && cancelled.contains(copy.outcome())))
+                .toList();
+    }
+
+    /** Refuses a promotion that would have to leave a matching topic behind. */
+    static void checkPromotable(ClusterImage image, PromoteTopics request, TopicFollower.Followed topics) {
+        NamePatterns named = new NamePatterns(request.topics());
+        Map<String, CopyState> states = matching(image, request.link(), List.of()).stream()
+                .collect(Collectors.toMap(CopySet::name, CopySet::state));
+        topics.problems().forEach((name, why) -> {
+            CopyState state = states.get(name);
+            boolean cannot = topics.gone().contains(name) ? state != null && state.isCopying() : state == null;
+            if (cannot && named.test(name)) {
+                throw Refusals.invalid(
+                        "no topic is promoted, because topic '" + Printable.text(name) + "' cannot be: " + why);
+            }
+        });
     }
 
     private static CopyState next(CopySet copy, PromoteTopics.Mode mode) {
@@ -232,27 +278,25 @@ final class LinkDecisions {
      */
     record Step(CopySet seen, int partitions, CopyState next, String outcome) {}
 
+    /** The steps of one promotion out of {@link CopyState#CATCHING_UP} come in one list, and are taken all or none. */
     static List<ClusterRecord> advance(ClusterImage image, List<Step> steps) {
-        return steps.stream()
+        List<Step> valid = steps.stream()
                 .filter(step -> image.links().copy(step.seen().topic()).equals(Optional.of(step.seen())))
                 .filter(step -> image.topic(step.seen().topic())
                         .filter(topic -> topic.partitionCount() == step.partitions())
                         .isPresent())
-                .<ClusterRecord>map(step -> new CopySet(
-                        step.seen().topic(),
-                        step.seen().name(),
-                        step.seen().link(),
-                        step.seen().sourceTopic(),
-                        step.next(),
-                        step.seen().resumes(),
-                        step.seen().acceptedGaps(),
-                        step.outcome()))
+                .toList();
+        if (valid.size() < steps.size() && steps.getFirst().seen().state() == CopyState.CATCHING_UP) {
+            return List.of();
+        }
+        return valid.stream()
+                .<ClusterRecord>map(step -> step.seen().withState(step.next(), step.outcome()))
                 .toList();
     }
 
     /** Gives a copy the settings of its source. Settings that links do not follow stay. */
     static List<ClusterRecord> configure(
-            ClusterImage image, UUID id, Map<String, String> followed, TopicConfig.Retention usual, long now) {
+            ClusterImage image, UUID id, CopiedSettings source, TopicConfig.Retention usual, long now) {
         Optional<ClusterImage.Topic> topic = image.topic(id);
         if (topic.isEmpty()
                 || image.links()
@@ -263,7 +307,8 @@ final class LinkDecisions {
         }
         Map<String, String> configs = new TreeMap<>(topic.get().configs());
         configs.keySet().removeIf(TopicSetting::isFollowedByLinks);
-        configs.putAll(followed);
+        configs.keySet().removeAll(source.unset());
+        configs.putAll(source.followed());
         if (configs.equals(topic.get().configs())) {
             return List.of();
         }

@@ -5,6 +5,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CopyStatus;
 import io.gokafka.api.request.DeleteLink;
 import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.LinkSummary;
 import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.PromoteTopics;
@@ -13,12 +14,16 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.SyncLinkSchemas;
+import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.Rights;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.transfer.ClusterCalls;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +39,12 @@ import java.util.function.Function;
 record LinkHandlers(ClusterCalls cluster, LinksJob job, LeaderSurvey survey) {
     private static final Duration SURVEY_PATIENCE = Duration.ofMillis(700);
 
+    private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration VERIFY_TIMEOUT = Duration.ofMinutes(5);
+
     void addTo(RequestRouter router) {
+        router.addBlocking(VerifyLink.class, this::verify);
+        router.addBlocking(SyncLinkSchemas.class, (request, _) -> sync(request));
         router.addBlocking(DescribeLinks.class, this::describe);
         add(router, PauseLink.class, request -> () -> {
             cluster.change(image -> LinkDecisions.pause(image, request.name(), true));
@@ -57,14 +67,52 @@ record LinkHandlers(ClusterCalls cluster, LinksJob job, LeaderSurvey survey) {
     }
 
     private PromoteTopics.Result promote(PromoteTopics request) throws InterruptedException {
+        LinkSet link = LinkDecisions.known(cluster.image(), request.link());
+        Optional<LinkRunner> runner = job.runner(link.id());
+        if (request.mode() == PromoteTopics.Mode.WHEN_CAUGHT_UP && !link.isPaused() && runner.isPresent()) {
+            runner.get()
+                    .followTopics(FOLLOW_TIMEOUT); // a topic that the source has just created belongs to the promotion
+            LinkDecisions.checkPromotable(
+                    cluster.image(), request, runner.get().notes().topics());
+        }
         List<String> topics = new CopyOnWriteArrayList<>();
+        UUID id = UUID.randomUUID();
         cluster.change(image -> {
-            topics.addAll(LinkDecisions.matching(image, request.link(), request.topics()).stream()
+            topics.addAll(LinkDecisions.promoted(image, request).stream()
                     .map(CopySet::name)
                     .toList());
-            return LinkDecisions.promote(image, request);
+            return LinkDecisions.promote(image, request, id);
         });
         return new PromoteTopics.Result(topics);
+    }
+
+    /** The comparison may take longer than a change of the metadata, so this broker passes the request on by itself. */
+    private VerifyLink.Result verify(VerifyLink request, RequestContext client) throws InterruptedException {
+        LinkDecisions.requireLevel(cluster.image());
+        NamePatterns.checkTopics(request.topics());
+        Optional<BrokerId> other = cluster.kernel()
+                .metadata()
+                .leader()
+                .filter(leader -> !leader.equals(cluster.kernel().self()));
+        if (other.isPresent() && !cluster.kernel().leader().isBroker(client)) {
+            return cluster.ask(other.get(), request, VERIFY_TIMEOUT);
+        }
+        LinkSet link = LinkDecisions.known(cluster.image(), request.link());
+        return running(link.id()).verify(link, new NamePatterns(request.topics()));
+    }
+
+    private SyncLinkSchemas.Result sync(SyncLinkSchemas request) throws InterruptedException {
+        LinkSet link = cluster.image().links().link(request.link()).orElseThrow(LinkHandlers::notRunning);
+        return new SyncLinkSchemas.Result(running(link.id()).schemas().confirm(link));
+    }
+
+    private LinkRunner running(UUID link) {
+        return job.runner(link).orElseThrow(LinkHandlers::notRunning);
+    }
+
+    private static RequestException notRunning() {
+        return new RequestException(
+                ErrorCode.UNAVAILABLE, "the metadata's leader does not run the link yet; try again");
     }
 
     /** Only the gaps that the leaders report now are accepted. A later gap stops the partition again. */
@@ -102,7 +150,8 @@ record LinkHandlers(ClusterCalls cluster, LinksJob job, LeaderSurvey survey) {
                         link.topics().stream()
                                 .filter(topic ->
                                         !rights.isDenied(client, Right.topic(Operation.DESCRIBE, topic.name())))
-                                .toList()))
+                                .toList(),
+                        link.notCopied()))
                 .toList());
     }
 

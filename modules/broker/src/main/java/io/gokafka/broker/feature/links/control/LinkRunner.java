@@ -1,75 +1,85 @@
 package io.gokafka.broker.feature.links.control;
 
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.CopyState;
-import io.gokafka.broker.metadata.LinkSource;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.transfer.Finding;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Does for one link what the metadata's leader has to do. Each link has a thread of its own, so a silent source delays no other link.
  *
- * <p>Threading: the worker owns the state; the other methods are for any thread.
+ * <p>Threading: the worker and {@link #verify} take turns; the other methods are for any thread.
  */
 final class LinkRunner implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LinkRunner.class.getName());
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration WHILE_PROMOTING = Duration.ofMillis(100);
-
-    /**
-     * What all links of a broker share.
-     *
-     * @param rounds counts the readings of offsets
-     * @param nanos as {@link System#nanoTime}
-     * @param interval between two looks at the source's topics, offsets, ACLs and quotas
-     */
-    record Parts(
-            ClusterCalls cluster,
-            LeaderSurvey survey,
-            Function<LinkSource, Source> sources,
-            LongSupplier rounds,
-            LongSupplier nanos,
-            InstantSource clock,
-            Duration interval) {}
+    private static final Duration TURN_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(10);
 
     private final UUID id;
-    private final Parts parts;
+    private final LinkParts parts;
     private final ClusterCalls cluster;
     private final SourceConnection source;
-    private final OffsetCopier offsets;
+    private final StateCopier state;
+    private final SchemaCopier schemas;
     private final Promotions promotions;
     private final Worker worker;
+    private final ReentrantLock turn = new ReentrantLock(true);
+    private final AtomicLong looksWanted = new AtomicLong();
     private @Nullable LinkSet followedAs;
     private long followedAt;
-    private volatile Map<String, String> topicProblems = Map.of();
+    private volatile long looksDone;
+    private volatile TopicFollower.Followed topics = TopicFollower.Followed.NOTHING;
     private volatile String listProblem = "";
-    private volatile String offsetsProblem = "";
-    private volatile String accessProblem = "";
+    private volatile List<Finding> findings = List.of();
+    private volatile Map<UUID, PromotionRules.Lack> lacks = Map.of();
     private volatile OptionalLong offsetsCopiedAt = OptionalLong.empty();
     private String logged = "";
 
-    LinkRunner(LinkSet link, Parts parts) {
+    LinkRunner(LinkSet link, LinkParts parts) {
         this.id = link.id();
         this.parts = parts;
         this.cluster = parts.cluster();
         this.source = new SourceConnection(parts.sources());
-        this.offsets = new OffsetCopier(cluster, parts.rounds(), parts.clock());
-        this.promotions = new Promotions(cluster, source, offsets, parts.nanos());
+        this.state = new StateCopier(parts);
+        this.schemas = new SchemaCopier(parts);
+        this.promotions = new Promotions(parts, source, new Promotions.LastCopy() {
+            @Override
+            public List<Finding> copy(LinkSet now, Source open, List<Copy> copies, ImportRound.Mode mode)
+                    throws InterruptedException {
+                ImportRound round = new ImportRound(parts, now, StateCopier.targets(open, copies), mode);
+                var _ = state.copy(round, open);
+                schemas.sync(now, mode).findings().forEach(round::add);
+                return round.findings();
+            }
+
+            @Override
+            public List<Finding> known() {
+                return notes().findings();
+            }
+        });
         this.worker = Worker.of("link-" + link.name(), TICK, this::pass);
     }
 
@@ -81,17 +91,47 @@ final class LinkRunner implements AutoCloseable {
         worker.wake();
     }
 
+    SchemaCopier schemas() {
+        return schemas;
+    }
+
     LinkNotes notes() {
         long now = parts.nanos().getAsLong();
         return new LinkNotes(
                 source.problem().isEmpty() ? listProblem : source.problem(),
-                offsetsProblem,
                 offsetsCopiedAt.stream()
                         .map(at -> TimeUnit.NANOSECONDS.toSeconds(now - at))
                         .findFirst(),
-                accessProblem,
-                topicProblems,
-                promotions.waits());
+                topics,
+                Stream.of(findings, schemas.findings(), topics.leftOut())
+                        .flatMap(List::stream)
+                        .toList(),
+                promotions.waits(),
+                lacks);
+    }
+
+    /** Has the source's topics followed now, and waits for that for a limited time. */
+    void followTopics(Duration atMost) throws InterruptedException {
+        long look = looksWanted.incrementAndGet();
+        long deadline = parts.nanos().getAsLong() + atMost.toNanos();
+        worker.wake();
+        while (looksDone < look && parts.nanos().getAsLong() - deadline < 0) {
+            Thread.sleep(POLL);
+        }
+    }
+
+    /** See {@link VerifyLink}. */
+    VerifyLink.Result verify(LinkSet link, Predicate<String> wanted) throws InterruptedException {
+        if (!turn.tryLock(TURN_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the link still waits for its source; try again");
+        }
+        try {
+            return source.read(link, open -> new LinkVerifier(parts, link, open, wanted).run(state, schemas));
+        } catch (SourceException e) {
+            throw Refusals.ofSource(e);
+        } finally {
+            turn.unlock();
+        }
     }
 
     private void pass() throws InterruptedException {
@@ -99,13 +139,20 @@ final class LinkRunner implements AutoCloseable {
         if (link.isEmpty()) {
             return;
         }
-        boolean isPromoting = promote(link.get());
-        long sinceFollowed = parts.nanos().getAsLong() - followedAt;
-        // Clients wait for a promotion, so following gives way to it, but not for ever.
-        boolean isDue = !link.get().equals(followedAs)
-                || sinceFollowed >= parts.interval().toNanos() * (isPromoting ? 3 : 1);
-        if (isDue && !link.get().isPaused()) {
-            follow(link.get());
+        boolean isPromoting;
+        turn.lockInterruptibly();
+        try {
+            isPromoting = promote(link.get());
+            long sinceFollowed = parts.nanos().getAsLong() - followedAt;
+            // Clients wait for a promotion, so following gives way to it, but not for ever.
+            boolean isDue = !link.get().equals(followedAs)
+                    || looksDone < looksWanted.get()
+                    || sinceFollowed >= parts.interval().toNanos() * (isPromoting ? 3 : 1);
+            if (isDue && !link.get().isPaused()) {
+                follow(link.get());
+            }
+        } finally {
+            turn.unlock();
         }
         if (isPromoting) {
             Thread.sleep(WHILE_PROMOTING);
@@ -117,7 +164,9 @@ final class LinkRunner implements AutoCloseable {
         boolean hasPromotions = cluster.image().links().copiesOf(id).stream()
                 .anyMatch(copy -> copy.state() != CopyState.COPYING && copy.state() != CopyState.PROMOTED);
         try {
-            return promotions.pass(link, hasPromotions ? copies() : Copy.allOf(cluster.image(), id, Map.of()));
+            ClusterImage image = cluster.image();
+            return promotions.pass(
+                    link, Copy.allOf(image, id, hasPromotions ? parts.survey().ask() : Map.of()));
         } catch (RequestException e) {
             LOG.log(
                     System.Logger.Level.DEBUG,
@@ -128,53 +177,48 @@ final class LinkRunner implements AutoCloseable {
         }
     }
 
-    private List<Copy> copies() throws InterruptedException {
-        ClusterImage image = cluster.image();
-        return Copy.allOf(image, id, parts.survey().ask());
-    }
-
     private void follow(LinkSet link) throws InterruptedException {
-        listProblem = attempt(link, open -> {
-            topicProblems = new TopicFollower(cluster, InstantSource.system()).follow(link, open, _ -> true);
-            return "";
-        });
-        List<CopySet> topics = cluster.image().links().copiesOf(id);
-        boolean isFinished = !topics.isEmpty()
-                && topics.stream().noneMatch(copy -> copy.state().isCopying());
-        if (isFinished || topics.isEmpty() || link.scope().groups().isEmpty()) {
-            offsetsProblem = "";
-            offsetsCopiedAt = OptionalLong.empty();
-        } else if (listProblem.isEmpty()) {
-            offsetsProblem = attempt(link, open -> copyOffsets(link, open));
+        long look = looksWanted.get();
+        try {
+            topics = source.read(link, open -> new TopicFollower(cluster, parts.clock()).follow(link, open, _ -> true));
+            looksDone = look;
+            source.read(link, open -> {
+                followState(link, open);
+                return true;
+            });
+            listProblem = "";
+        } catch (SourceException | RequestException e) {
+            listProblem = Refusals.text(e);
         }
-        if (isFinished || !(link.scope().copiesAcls() || link.scope().copiesQuotas())) {
-            accessProblem = "";
-        } else if (listProblem.isEmpty()) {
-            accessProblem = attempt(link, open -> new AccessCopier(cluster).copy(link, open));
-        }
+        looksDone = look;
         followedAs = link;
         followedAt = parts.nanos().getAsLong();
         logChange(link);
     }
 
-    private String copyOffsets(LinkSet link, Source open) throws InterruptedException {
+    private void followState(LinkSet link, Source open) throws InterruptedException {
         long start = parts.nanos().getAsLong();
-        List<Copy> copying =
-                copies().stream().filter(copy -> copy.state().isCopying()).toList();
-        String failure = offsets.copy(link, open, copying, false).failure();
-        if (failure.isEmpty()) {
+        ClusterImage image = cluster.image();
+        Map<ClusterImage.PartitionKey, CopyStatus> reports = parts.survey().ask();
+        List<Copy> promoted = Copy.promotedOf(image, id, reports);
+        lacks = PromotionRules.lacks(promoted, Copy.bounds(open, promoted));
+        List<CopySet> all = image.links().copiesOf(id);
+        if (!all.isEmpty() && all.stream().noneMatch(copy -> copy.state().isCopying())) {
+            offsetsCopiedAt = OptionalLong.empty();
+            return;
+        }
+        List<Copy> copying = Copy.allOf(image, id, reports).stream()
+                .filter(copy -> copy.state().isCopying())
+                .toList();
+        ImportRound round = new ImportRound(parts, link, StateCopier.targets(open, copying), ImportRound.Mode.FOLLOW);
+        boolean hasGroups = state.copy(round, open);
+        findings = round.findings();
+        if (copying.isEmpty() || link.scope().groups().isEmpty()) {
+            offsetsCopiedAt = OptionalLong.empty();
+        } else if (hasGroups) {
             offsetsCopiedAt = OptionalLong.of(start);
         }
-        return failure;
-    }
-
-    /** What the reading says is wrong, or why it has failed. */
-    private String attempt(LinkSet link, SourceConnection.Reading<String> reading) throws InterruptedException {
-        try {
-            return source.read(link, reading);
-        } catch (SourceException | RequestException e) {
-            return Refusals.text(e);
-        }
+        var _ = schemas.sync(link, ImportRound.Mode.FOLLOW);
     }
 
     private void logChange(LinkSet link) {
@@ -190,5 +234,6 @@ final class LinkRunner implements AutoCloseable {
     public void close() {
         worker.close();
         source.close();
+        schemas.close();
     }
 }

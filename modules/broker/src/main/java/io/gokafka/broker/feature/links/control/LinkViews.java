@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.LinkSummary;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.CopyState;
+import io.gokafka.broker.transfer.PortableStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +15,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A link as clients see it. Pure. */
-record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Figures pace) {
+record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Figures pace, PortableStates states) {
     DescribeLinks.Link describe(boolean withTopics) {
         return new DescribeLinks.Link(
                 summary(),
                 link.source().clusterId(),
                 link.scope(),
                 link.bytesPerSecond(),
-                withTopics ? topics() : List.of());
+                withTopics ? topics() : List.of(),
+                withTopics ? LeftOut.sentences(link.scope(), notes.findings(), states) : List.of());
     }
 
     private LinkSummary summary() {
@@ -39,26 +41,31 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Figures 
                 promoted,
                 stopped,
                 failing(copies),
-                lag,
+                lag
+                        + notes.lacks().values().stream()
+                                .mapToLong(PromotionRules.Lack::offsets)
+                                .sum(),
                 pace.bytesPerSecond(),
                 lag > 0 && pace.gainPerSecond() > 0 && stopped == 0 && !link.isPaused()
                         ? OptionalLong.of((long) Math.ceil(lag / pace.gainPerSecond()))
                         : OptionalLong.empty(),
                 notes.offsetsAgeSeconds(),
-                // The source of a finished move may be switched off.
-                promoted > 0 && promoted == copies.size() && !notes.source().isEmpty()
-                        ? List.of()
-                        : attention(stopped));
+                attention(stopped, promoted > 0 && promoted == copies.size()));
     }
 
-    private List<String> attention(int stopped) {
+    private List<String> attention(int stopped, boolean isFinished) {
         String name = "Link '" + link.name() + "' ";
         String see = "; see 'gokafka links status " + link.name() + "'.";
         List<String> all = new ArrayList<>();
+        if (!notes.lacks().isEmpty()) {
+            all.add(name + "has " + Refusals.plural(notes.lacks().size(), "promoted topic")
+                    + " whose source has more records" + see);
+        }
         if (stopped > 0) {
             all.add(name + "has stopped copying " + Refusals.plural(stopped, "partition") + see);
         }
-        if (link.isPaused()) {
+        // The source of a finished move may be switched off.
+        if (link.isPaused() || (isFinished && !notes.source().isEmpty())) {
             return all;
         }
         if (!notes.source().isEmpty()) {
@@ -68,15 +75,13 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Figures 
         if (pace.keepsFailing() && failing(copies) > 0) {
             all.add(name + "keeps failing to copy " + Refusals.plural(failing(copies), "partition") + see);
         }
-        if (!notes.topics().isEmpty()) {
+        if (!notes.topics().problems().isEmpty()) {
             all.add(name + "cannot copy or follow "
-                    + Refusals.plural(notes.topics().size(), "topic") + see);
+                    + Refusals.plural(notes.topics().problems().size(), "topic") + see);
         }
-        if (!notes.offsets().isEmpty()) {
-            all.add(name + "cannot copy the offsets of all groups: " + notes.offsets());
-        }
-        if (!notes.access().isEmpty()) {
-            all.add(name + "cannot copy ACLs or quotas: " + notes.access());
+        if (!isFinished) {
+            Findings.sentences(notes.findings(), Findings::isLack, 3)
+                    .forEach(sentence -> all.add("Link '" + link.name() + "': " + sentence));
         }
         return all;
     }
@@ -84,8 +89,9 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Figures 
     private List<DescribeLinks.Topic> topics() {
         Map<String, DescribeLinks.Topic> topics = new TreeMap<>();
         notes.topics()
+                .problems()
                 .forEach((name, why) -> topics.put(
-                        name, new DescribeLinks.Topic(name, DescribeLinks.State.NOT_COPIED, 0, why, List.of())));
+                        name, new DescribeLinks.Topic(name, DescribeLinks.State.NOT_COPIED, 0, why, List.of(), true)));
         copies.forEach(copy -> topics.put(copy.name(), topic(copy)));
         return List.copyOf(topics.values());
     }
@@ -96,12 +102,24 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Figures 
             case CATCHING_UP, FORCING, SEALING -> DescribeLinks.State.PROMOTING;
             case PROMOTED -> DescribeLinks.State.PROMOTED;
         };
-        String note = switch (state) {
-            case NOT_COPIED, COPYING -> notes.topics().getOrDefault(copy.name(), "");
-            case PROMOTING -> notes.waits().getOrDefault(copy.id(), "");
-            case PROMOTED -> copy.record().outcome();
+        PromotionRules.Wait note = switch (state) {
+            case NOT_COPIED, COPYING ->
+                new PromotionRules.Wait(
+                        notes.topics().problems().getOrDefault(copy.name(), ""),
+                        notes.topics().gone().contains(copy.name()));
+            case PROMOTING -> notes.waits().getOrDefault(copy.id(), PromotionRules.Wait.passing(""));
+            case PROMOTED -> outcome(copy);
         };
-        return new DescribeLinks.Topic(copy.name(), state, copy.partitionCount(), note, copy.partitions());
+        return new DescribeLinks.Topic(
+                copy.name(), state, copy.partitionCount(), note.why(), copy.partitions(), note.needsOperator());
+    }
+
+    private PromotionRules.Wait outcome(Copy copy) {
+        String outcome = copy.record().outcome();
+        PromotionRules.Lack lack = notes.lacks().get(copy.id());
+        return lack == null
+                ? new PromotionRules.Wait(outcome, PromotionRules.namesLoss(outcome))
+                : new PromotionRules.Wait((outcome + " " + lack.text()).strip(), true);
     }
 
     private int count(Predicate<CopyState> wanted) {

@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.LinksImage;
+import io.gokafka.broker.transfer.ClusterCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +25,12 @@ final class LinksJob {
 
     private record Running(LinkRunner runner, Pace pace) {}
 
-    private final LinkRunner.Parts parts;
+    private final LinkParts parts;
     private final ClusterCalls cluster;
     private final Map<UUID, Running> running = new ConcurrentHashMap<>();
     private volatile Map<ClusterImage.PartitionKey, CopyStatus> lastReports = Map.of();
 
-    LinksJob(LinkRunner.Parts parts) {
+    LinksJob(LinkParts parts) {
         this.parts = parts;
         this.cluster = parts.cluster();
     }
@@ -111,12 +112,18 @@ final class LinksJob {
                         .describe(true)));
     }
 
+    /** The runner of a link, while this broker leads the metadata. */
+    Optional<LinkRunner> runner(UUID link) {
+        return Optional.ofNullable(running.get(link)).map(Running::runner);
+    }
+
     private LinkViews views(ClusterImage image, LinkSet link, Map<ClusterImage.PartitionKey, CopyStatus> reports) {
         Optional<Running> run = Optional.ofNullable(running.get(link.id()));
         return new LinkViews(
                 link,
                 Copy.allOf(image, link.id(), reports),
                 run.map(each -> each.runner().notes()).orElse(LinkNotes.NONE),
-                run.map(each -> each.pace().figures()).orElse(Pace.Figures.NONE));
+                run.map(each -> each.pace().figures()).orElse(Pace.Figures.NONE),
+                parts.states());
     }
 }

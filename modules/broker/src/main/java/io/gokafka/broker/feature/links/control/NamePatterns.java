@@ -31,9 +31,15 @@ final class NamePatterns implements Predicate<String> {
 
     /** The topics of a source that a link copies. */
     static Predicate<SourceTopics.Topic> topicsOf(LinkScope scope) {
-        Predicate<String> named =
-                new NamePatterns(scope.topics()).and(new NamePatterns(scope.excludedTopics()).negate());
-        return topic -> !topic.internal() && !TopicNames.isInternal(topic.name()) && named.test(topic.name());
+        Predicate<String> named = namesOf(scope);
+        return topic -> !topic.internal() && named.test(topic.name());
+    }
+
+    /** The names of the topics that a link copies. */
+    static Predicate<String> namesOf(LinkScope scope) {
+        return new NamePatterns(scope.topics())
+                .and(new NamePatterns(scope.excludedTopics()).negate())
+                .and(name -> !TopicNames.isInternal(name));
     }
 
     /** Refuses patterns of topics that can match no topic. A regular expression is the usual mistake. */

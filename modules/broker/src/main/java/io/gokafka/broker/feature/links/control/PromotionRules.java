@@ -5,28 +5,42 @@ import io.gokafka.api.request.CopyStatus;
 import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceLogs;
+import io.gokafka.broker.transfer.Finding;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /** When a copy may be promoted, and what a promotion has lost. Pure. */
 final class PromotionRules {
+    private static final String LOST = "Lost: ";
     private static final String FORCE = "; or force the promotion";
+
+    /** What a promotion waits for. */
+    record Wait(String why, boolean needsOperator) {
+        static Wait passing(String why) {
+            return new Wait(why, false);
+        }
+    }
+
+    /** What the source has beyond the ends at which a topic was promoted. */
+    record Lack(long offsets, String text) {}
 
     private PromotionRules() {}
 
     /** What a promotion has to wait for here, whatever the source has. */
-    static Optional<String> obstacleHere(Copy copy) {
+    static Optional<Wait> obstacleHere(Copy copy) {
         for (CopyStatus status : copy.partitions()) {
             if (status.state() == CopyStatus.State.STOPPED) {
-                return Optional.of("partition " + status.partition() + " has stopped: " + status.problem());
+                return Optional.of(
+                        new Wait("partition " + status.partition() + " has stopped: " + status.problem(), true));
             }
         }
-        return copy.isComplete() ? Optional.empty() : Optional.of(leaderless(copy));
+        return copy.isComplete() ? Optional.empty() : Optional.of(Wait.passing(leaderless(copy)));
     }
 
     static String leaderless(Copy copy) {
@@ -39,8 +53,8 @@ final class PromotionRules {
      *
      * @param source the bounds of the copy's partitions, read after the copy's ends
      */
-    static Optional<String> obstacle(Copy copy, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
-        Optional<String> here = obstacleHere(copy);
+    static Optional<Wait> obstacle(Copy copy, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
+        Optional<Wait> here = obstacleHere(copy);
         if (here.isPresent()) {
             return here;
         }
@@ -55,15 +69,14 @@ final class PromotionRules {
                 return Optional.of(sourceFailure(e));
             }
             if (!copy.isOf(bounds.topicId()) || bounds.end() < status.end()) {
-                return Optional.of("the source lacks records of partition " + status.partition()
+                return passing("the source lacks records of partition " + status.partition()
                         + " that the copy has: wait for the source's leader" + FORCE);
             }
             if (status.state() == CopyStatus.State.FAILING) {
-                return Optional.of("waits for partition " + status.partition() + ": " + status.problem());
+                return passing("waits for partition " + status.partition() + ": " + status.problem());
             }
             if (status.sourceEnd().isEmpty()) {
-                return Optional.of(
-                        "waits until the leader of partition " + status.partition() + " has reached the source");
+                return passing("waits until the leader of partition " + status.partition() + " has reached the source");
             }
             lag += sourceEnd(bounds, status) - status.end();
             if (status.hasOpenTransaction() || bounds.stableEnd() < bounds.end()) {
@@ -71,49 +84,48 @@ final class PromotionRules {
             }
         }
         if (lag > 0) {
-            return Optional.of(
+            return passing(
                     "waits for " + Refusals.plural(lag, "offset") + " of the source; its producers must be stopped");
         }
         return open.isEmpty()
                 ? Optional.empty()
-                : Optional.of("waits for the end of a transaction that is open at the source, in partition "
+                : passing("waits for the end of a transaction that is open at the source, in partition "
                         + Refusals.some(open));
     }
 
-    /** The bounds of a topic with {@code delivery.delay.ms} end before the records that are not due. Only the copy's fetches tell of those. */
+    private static Optional<Wait> passing(String why) {
+        return Optional.of(Wait.passing(why));
+    }
+
+    /** A source of an earlier version ends the bounds of a delayed topic before the records that are not due. Only the copy's fetches tell of those. */
     private static long sourceEnd(SourceLogs.Bounds bounds, CopyStatus status) {
         return Math.max(bounds.end(), status.sourceEnd().orElse(0));
     }
 
-    static String sourceFailure(RuntimeException failure) {
-        return "waits for the source: " + Refusals.text(failure);
+    static Wait sourceFailure(RuntimeException failure) {
+        return new Wait("waits for the source: " + Refusals.text(failure), failure instanceof SourceException.Refused);
     }
 
-    /** What is to be said of the groups when their offsets are copied for the last time. */
-    static List<String> groupNotes(Copy copy, OffsetCopier.Report report) {
-        List<String> notes = new ArrayList<>();
-        Set<String> atSource = new TreeSet<>(report.busyAtSource().getOrDefault(copy.name(), Set.of()));
-        if (!atSource.isEmpty()) {
-            notes.add("Groups still had members at the source, and their later commits are not copied: "
-                    + Refusals.some(atSource) + ".");
-        }
-        Set<String> here = new TreeSet<>(report.busyHere().getOrDefault(copy.name(), Set.of()));
-        if (!here.isEmpty()) {
-            notes.add("Groups had members here, and keep their own offsets: " + Refusals.some(here) + ".");
-        }
-        Set<String> ahead = new TreeSet<>(report.aheadHere().getOrDefault(copy.name(), Set.of()));
-        if (!ahead.isEmpty()) {
-            notes.add("Groups have read further here than at the source, and keep their own offsets: "
-                    + Refusals.some(ahead) + ".");
-        }
-        if (!report.failures().isEmpty()) {
-            notes.add(staleOffsets(report.failure()));
-        }
-        return notes;
+    /** What a promotion has to wait for, after the last copy of groups, queues, schemas, ACLs and quotas. */
+    static Optional<Wait> obstacle(List<Finding> findings) {
+        boolean needsOperator = findings.stream().anyMatch(Findings::needsOperator);
+        return Findings.sentences(findings, needsOperator ? Findings::needsOperator : Findings::isLack, 1).stream()
+                .findFirst()
+                .map(why -> new Wait("waits. " + why, needsOperator));
+    }
+
+    /** What a topic's outcome says of those findings. The metadata stores these sentences for each topic, so they are few. */
+    static List<String> notes(Copy copy, List<Finding> findings) {
+        return Stream.concat(
+                        Findings.sentences(findings, finding -> finding.topic().equals(copy.name()), 5).stream(),
+                        Findings.sentences(
+                                findings, finding -> finding.topic().isEmpty() && Findings.isLack(finding), 2)
+                                .stream())
+                .toList();
     }
 
     static String staleOffsets(String why) {
-        return "The groups' last offsets were not copied, so consumers may repeat records (" + why + ").";
+        return "The groups' last offsets were not copied, so consumers and workers may repeat records (" + why + ").";
     }
 
     /**
@@ -142,7 +154,7 @@ final class PromotionRules {
         }
         List<String> notes = new ArrayList<>();
         if (lost > 0) {
-            notes.add("Lost: " + (isExact ? "" : "at least ") + Refusals.plural(lost, "offset")
+            notes.add(LOST + (isExact ? "" : "at least ") + Refusals.plural(lost, "offset")
                     + " that only the source has (" + Refusals.some(ranges) + ").");
         }
         if (!isExact && isForced) {
@@ -156,5 +168,40 @@ final class PromotionRules {
                     + ". Other partitions may have committed them.");
         }
         return notes;
+    }
+
+    /** By the topic's id, what promoted topics lack of what the source has now. A partition without an answer counts as whole. */
+    static Map<UUID, Lack> lacks(List<Copy> promoted, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
+        Map<UUID, Lack> lacks = new HashMap<>();
+        for (Copy copy : promoted) {
+            long offsets = 0;
+            List<String> ranges = new ArrayList<>();
+            for (CopyStatus status : copy.partitions()) {
+                if (status.state() == CopyStatus.State.PROMOTED
+                        && source.get(copy.partition(status))
+                                instanceof Outcome.Answered<SourceLogs.Bounds>(SourceLogs.Bounds bounds)
+                        && copy.isOf(bounds.topicId())
+                        && bounds.end() > status.end()) {
+                    offsets += bounds.end() - status.end();
+                    ranges.add(
+                            "partition " + status.partition() + " from " + status.end() + " to " + (bounds.end() - 1));
+                }
+            }
+            if (offsets > 0) {
+                lacks.put(
+                        copy.id(),
+                        new Lack(
+                                offsets,
+                                "The source now has " + Refusals.plural(offsets, "offset") + " that this topic lacks ("
+                                        + Refusals.some(ranges)
+                                        + "). Stop the producers there, and send those records here."));
+            }
+        }
+        return lacks;
+    }
+
+    /** Whether a topic's outcome names records that are lost. */
+    static boolean namesLoss(String outcome) {
+        return outcome.contains(LOST);
     }
 }

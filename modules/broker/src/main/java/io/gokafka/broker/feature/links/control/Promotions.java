@@ -7,25 +7,29 @@ import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceLogs;
+import io.gokafka.broker.feature.links.control.PromotionRules.Wait;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.CopyState;
-import java.time.InstantSource;
+import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.transfer.Finding;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Drives the promotions of one link. Each step is a record of the metadata and can be made again, so a new leader of the metadata goes on
- * where the last one has stopped.
+ * where the last one has stopped. The topics of one command leave their source in one batch of records, or not at all.
  *
  * <p>Threading: for the link's thread; {@link #waits} is for any thread.
  */
@@ -40,22 +44,32 @@ final class Promotions {
 
     private record Quiet(List<Long> ends, long sinceNanos) {}
 
+    /** Copies groups, queues, schemas, ACLs and quotas for the last time. */
+    interface LastCopy {
+        /** Returns what stays different. */
+        List<Finding> copy(LinkSet link, Source open, List<Copy> copies, ImportRound.Mode mode)
+                throws InterruptedException;
+
+        /** The findings of the last regular copy. */
+        List<Finding> known();
+    }
+
+    private final LinkParts parts;
     private final ClusterCalls cluster;
     private final SourceConnection source;
-    private final OffsetCopier offsets;
-    private final LongSupplier nanos;
+    private final LastCopy state;
     private final Map<UUID, Quiet> quiet = new HashMap<>();
-    private final Map<UUID, String> waits = new ConcurrentHashMap<>();
+    private final Map<UUID, Wait> waits = new ConcurrentHashMap<>();
 
-    Promotions(ClusterCalls cluster, SourceConnection source, OffsetCopier offsets, LongSupplier nanos) {
-        this.cluster = cluster;
+    Promotions(LinkParts parts, SourceConnection source, LastCopy state) {
+        this.parts = parts;
+        this.cluster = parts.cluster();
         this.source = source;
-        this.offsets = offsets;
-        this.nanos = nanos;
+        this.state = state;
     }
 
     /** By the topic's id, what its promotion waits for. */
-    Map<UUID, String> waits() {
+    Map<UUID, Wait> waits() {
         return Map.copyOf(waits);
     }
 
@@ -67,10 +81,16 @@ final class Promotions {
         List<LinkDecisions.Step> steps = new ArrayList<>(complete(link, inState(copies, CopyState.SEALING)));
         steps.addAll(force(link, inState(copies, CopyState.FORCING)));
         advance(link, steps);
-        List<LinkDecisions.Step> caughtUp = catchUp(link, catchingUp);
-        advance(link, caughtUp);
+        boolean hasCaughtUp = false;
+        for (List<Copy> together : catchingUp.stream()
+                .collect(Collectors.groupingBy(copy -> copy.record().outcome(), TreeMap::new, Collectors.toList()))
+                .values()) {
+            List<LinkDecisions.Step> caughtUp = catchUp(link, together);
+            advance(link, caughtUp);
+            hasCaughtUp |= !caughtUp.isEmpty();
+        }
         return !steps.isEmpty()
-                || !caughtUp.isEmpty()
+                || hasCaughtUp
                 || !quiet.isEmpty()
                 || inState(copies, CopyState.SEALING).stream().anyMatch(Copy::isComplete);
     }
@@ -93,72 +113,85 @@ final class Promotions {
         }
     }
 
+    /** A step for each topic of one promotion, or none. */
     private List<LinkDecisions.Step> catchUp(LinkSet link, List<Copy> copies) throws InterruptedException {
-        if (copies.isEmpty()) {
-            return List.of();
-        }
         if (link.isPaused()) {
-            copies.forEach(copy -> hold(copy, "waits until the link is resumed"));
-            return List.of();
+            return hold(copies, new Wait("waits until the link is resumed", true));
         }
         try {
-            return source.read(link, open -> {
-                List<Copy> ready =
-                        level(open, copies).stream().filter(this::hasBeenQuiet).toList();
-                return ready.isEmpty() ? List.of() : finish(link, open, ready);
-            });
+            return source.read(
+                    link,
+                    open -> areLevel(open, copies)
+                                    && copies.stream()
+                                                    .filter(this::hasBeenQuiet)
+                                                    .count()
+                                            == copies.size()
+                            ? finish(link, open, copies)
+                            : List.of());
         } catch (SourceException | RequestException e) {
-            copies.forEach(copy -> hold(copy, PromotionRules.sourceFailure(e)));
-            return List.of();
+            return hold(copies, PromotionRules.sourceFailure(e));
         }
     }
 
-    /** The offsets are read after the last record, and the ends are compared once more after the offsets. */
-    private List<LinkDecisions.Step> finish(LinkSet link, Source open, List<Copy> ready) throws InterruptedException {
-        // New partitions of the source drop the step, because the topic grows here first.
-        Set<String> names = ready.stream().map(Copy::name).collect(Collectors.toSet());
-        Map<String, String> problems =
-                new TopicFollower(cluster, InstantSource.system()).follow(link, open, names::contains);
-        OffsetCopier.Report report = offsets.copy(link, open, ready, true);
-        List<LinkDecisions.Step> steps = new ArrayList<>();
-        for (Copy copy : level(open, ready)) {
-            if (problems.containsKey(copy.name())) {
-                hold(copy, "waits for the source's partitions and settings: " + problems.get(copy.name()));
-            } else if (!report.failures().isEmpty()) {
-                hold(copy, "waits for the offsets of " + report.failure());
-            } else {
-                steps.add(step(copy, CopyState.SEALING, PromotionRules.groupNotes(copy, report)));
-            }
+    /** The state is read after the last record, and the ends are compared once more after the state. */
+    private List<LinkDecisions.Step> finish(LinkSet link, Source open, List<Copy> copies) throws InterruptedException {
+        // New partitions of the source drop the steps, because the topic grows here first.
+        Set<String> names = copies.stream().map(Copy::name).collect(Collectors.toSet());
+        Map<String, String> problems = new TopicFollower(cluster, parts.clock())
+                .follow(link, open, names::contains)
+                .problems();
+        for (Map.Entry<String, String> problem : problems.entrySet()) {
+            return hold(
+                    copies,
+                    Wait.passing("waits for the source's partitions and settings of " + problem.getKey() + ": "
+                            + problem.getValue()));
         }
-        return steps;
+        List<Finding> findings = state.copy(link, open, copies, ImportRound.Mode.PROMOTE);
+        Optional<Wait> wait = PromotionRules.obstacle(findings);
+        if (wait.isPresent()) {
+            return hold(copies, wait.get());
+        }
+        return areLevel(open, copies)
+                ? copies.stream()
+                        .map(copy -> step(copy, CopyState.SEALING, PromotionRules.notes(copy, findings)))
+                        .toList()
+                : List.of();
     }
 
-    /** The copies that have all of the source's records now. */
-    private List<Copy> level(Source open, List<Copy> copies) {
-        Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = bounds(open, copies);
-        List<Copy> level = new ArrayList<>();
-        for (Copy copy : copies) {
-            PromotionRules.obstacle(copy, bounds).ifPresentOrElse(why -> hold(copy, why), () -> level.add(copy));
+    /** Whether all copies have all of the source's records now. */
+    private boolean areLevel(Source open, List<Copy> copies) {
+        Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = Copy.bounds(open, copies);
+        Map<Copy, Wait> behind = new LinkedHashMap<>();
+        copies.forEach(copy -> PromotionRules.obstacle(copy, bounds).ifPresent(wait -> behind.put(copy, wait)));
+        if (!behind.isEmpty()) {
+            List<String> names = behind.keySet().stream().map(Copy::name).toList();
+            Wait ofOthers = new Wait(
+                    "is promoted together with " + Refusals.some(names),
+                    behind.values().stream().anyMatch(Wait::needsOperator));
+            copies.forEach(copy -> hold(List.of(copy), behind.getOrDefault(copy, ofOthers)));
         }
-        return level;
+        return behind.isEmpty();
     }
 
     private boolean hasBeenQuiet(Copy copy) {
-        Quiet now = new Quiet(copy.partitions().stream().map(CopyStatus::end).toList(), nanos.getAsLong());
+        Quiet now = new Quiet(
+                copy.partitions().stream().map(CopyStatus::end).toList(),
+                parts.nanos().getAsLong());
         Quiet since = quiet.merge(copy.id(), now, (old, _) -> old.ends().equals(now.ends()) ? old : now);
         return now.sinceNanos() - since.sinceNanos() >= QUIET_NANOS;
     }
 
-    private void hold(Copy copy, String why) {
-        quiet.remove(copy.id());
-        waits.put(copy.id(), why);
+    /** Returns no steps. */
+    private List<LinkDecisions.Step> hold(List<Copy> copies, Wait wait) {
+        for (Copy copy : copies) {
+            quiet.remove(copy.id());
+            waits.put(copy.id(), wait);
+        }
+        return List.of();
     }
 
     private List<LinkDecisions.Step> force(LinkSet link, List<Copy> copies) throws InterruptedException {
-        Function<Copy, List<String>> notes = _ -> List.of();
-        if (!copies.isEmpty() && !link.scope().groups().isEmpty()) {
-            notes = lastOffsets(link, copies);
-        }
+        Function<Copy, List<String>> notes = copies.isEmpty() ? _ -> List.of() : lastState(link, copies);
         List<LinkDecisions.Step> steps = new ArrayList<>();
         for (Copy copy : copies) {
             steps.add(step(
@@ -170,26 +203,35 @@ final class Promotions {
     }
 
     /** A forced promotion makes one attempt, and none at a source that is known to be gone. */
-    private Function<Copy, List<String>> lastOffsets(LinkSet link, List<Copy> copies) throws InterruptedException {
+    private Function<Copy, List<String>> lastState(LinkSet link, List<Copy> copies) throws InterruptedException {
         if (!isWorthAsking(link)) {
-            String why = link.isPaused() ? "the link was paused" : "the source did not answer";
-            return _ -> List.of(PromotionRules.staleOffsets(why));
+            return stale(link, link.isPaused() ? "the link was paused" : "the source did not answer");
         }
         try {
-            OffsetCopier.Report report = source.read(link, open -> offsets.copy(link, open, copies, false));
+            List<Finding> findings = source.read(link, open -> state.copy(link, open, copies, ImportRound.Mode.FORCE));
+            Function<Copy, List<String>> incomplete = stale(link, "a partition had stopped, or had no leader");
             return copy -> PromotionRules.obstacleHere(copy).isPresent()
-                    ? List.of(PromotionRules.staleOffsets("a partition had stopped, or had no leader"))
-                    : PromotionRules.groupNotes(copy, report);
+                    ? incomplete.apply(copy)
+                    : PromotionRules.notes(copy, findings);
         } catch (SourceException | RequestException e) {
-            return _ -> List.of(PromotionRules.staleOffsets(Refusals.text(e)));
+            return stale(link, Refusals.text(e));
         }
+    }
+
+    /** Says what was missing before the source went away, too. */
+    private Function<Copy, List<String>> stale(LinkSet link, String why) {
+        List<Finding> missing =
+                state.known().stream().filter(Findings::needsOperator).toList();
+        List<String> offsets = link.scope().groups().isEmpty() ? List.of() : List.of(PromotionRules.staleOffsets(why));
+        return copy -> Stream.concat(offsets.stream(), PromotionRules.notes(copy, missing).stream())
+                .toList();
     }
 
     private List<LinkDecisions.Step> complete(LinkSet link, List<Copy> copies) throws InterruptedException {
         List<Copy> sealed = new ArrayList<>();
         for (Copy copy : copies) {
             if (!copy.isComplete()) {
-                waits.put(copy.id(), PromotionRules.leaderless(copy));
+                waits.put(copy.id(), Wait.passing(PromotionRules.leaderless(copy)));
             } else if (copy.partitions().stream().allMatch(each -> each.state() == CopyStatus.State.PROMOTED)) {
                 sealed.add(copy);
             }
@@ -211,7 +253,7 @@ final class Promotions {
     private Map<TopicPartition, Outcome<SourceLogs.Bounds>> lastBounds(LinkSet link, List<Copy> copies)
             throws InterruptedException {
         try {
-            return isWorthAsking(link) ? source.read(link, open -> bounds(open, copies)) : Map.of();
+            return isWorthAsking(link) ? source.read(link, open -> Copy.bounds(open, copies)) : Map.of();
         } catch (SourceException | RequestException e) {
             return Map.of();
         }
@@ -219,10 +261,6 @@ final class Promotions {
 
     private boolean isWorthAsking(LinkSet link) {
         return !link.isPaused() && source.problem().isEmpty();
-    }
-
-    private static Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds(Source open, List<Copy> copies) {
-        return open.logs().bounds(copies.stream().flatMap(Copy::allPartitions).toList());
     }
 
     private static LinkDecisions.Step step(Copy copy, CopyState next, List<String> outcome) {

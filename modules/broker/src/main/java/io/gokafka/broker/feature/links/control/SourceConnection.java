@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.links.control;
 
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
@@ -8,7 +9,7 @@ import io.gokafka.broker.metadata.LinkSource;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A link's source on the metadata's leader, and whether it answers. For the link's thread; {@link #problem} is for any thread. */
+/** A link's source on the metadata's leader, and whether it answers. For one thread at a time; {@link #problem} and {@link #close} are for any thread. */
 final class SourceConnection implements AutoCloseable {
     /** Something that reads the source. */
     interface Reading<T> {
@@ -18,6 +19,7 @@ final class SourceConnection implements AutoCloseable {
     private final Function<LinkSource, Source> sources;
     private @Nullable LinkSource openedFor;
     private @Nullable Source open;
+    private boolean isClosed;
     private volatile String problem = "";
 
     SourceConnection(Function<LinkSource, Source> sources) {
@@ -39,7 +41,7 @@ final class SourceConnection implements AutoCloseable {
         } catch (SourceException | RequestException e) {
             problem = Refusals.text(e);
             if (e instanceof RequestException) {
-                close(); // the connection has learnt the other cluster's brokers, and might stay with them
+                disconnect(); // the connection has learnt the other cluster's brokers, and might stay with them
             }
             throw e;
         }
@@ -51,10 +53,13 @@ final class SourceConnection implements AutoCloseable {
         return problem;
     }
 
-    private Source source(LinkSource wanted) {
+    private synchronized Source source(LinkSource wanted) {
+        if (isClosed) {
+            throw new RequestException(ErrorCode.NOT_LEADER, "this broker does not run the link any more");
+        }
         Source source = open;
         if (source == null || !wanted.equals(openedFor)) {
-            close();
+            disconnect();
             source = sources.apply(wanted);
             open = source;
             openedFor = wanted;
@@ -63,7 +68,12 @@ final class SourceConnection implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        isClosed = true;
+        disconnect();
+    }
+
+    private synchronized void disconnect() {
         Source source = open;
         open = null;
         if (source != null) {

@@ -13,16 +13,17 @@ import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceSettings;
 import io.gokafka.broker.feature.links.copy.PartitionCopies;
 import io.gokafka.broker.feature.links.source.LinkSources;
+import io.gokafka.broker.feature.links.source.SourceWithRegistry;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.LinkSource;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.transfer.ClusterCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
 
 /** Answers the requests that name a source: check, create and alter. Safe for use by several threads. */
 final class SourceRequests {
@@ -32,23 +33,26 @@ final class SourceRequests {
     /** A new cluster raises its level within moments of its start. */
     private static final Duration LEVEL_WITHIN = Duration.ofSeconds(5);
 
+    private final LinkParts parts;
     private final KernelServices kernel;
     private final ClusterCalls cluster;
     private final LinkSources sources;
     private final PartitionCopies copies;
     private final Semaphore slots = new Semaphore(AT_ONCE);
 
-    SourceRequests(ClusterCalls cluster, LinkSources sources, PartitionCopies copies) {
+    SourceRequests(LinkParts parts, LinkSources sources, PartitionCopies copies) {
+        this.parts = parts;
+        this.cluster = parts.cluster();
         this.kernel = cluster.kernel();
-        this.cluster = cluster;
         this.sources = sources;
         this.copies = copies;
     }
 
-    CheckLink.Result check(CheckLink request) {
+    CheckLink.Result check(CheckLink request) throws InterruptedException {
+        kernel.metadata().await(image -> image.level().includes(FeatureLevel.STANDBY), LEVEL_WITHIN);
         copies.requireSupport();
         LinkDecisions.check(request.scope());
-        return read(request.source(), source -> new LinkCheck(kernel, source, request.scope()).run());
+        return read(request.source(), source -> new LinkCheck(parts, source, request.scope()).run());
     }
 
     /** The broker that the client asks makes the check, which can take long. The metadata's leader only stores the link. */
@@ -84,16 +88,34 @@ final class SourceRequests {
         request.bytesPerSecond().ifPresent(LinkDecisions::checkRate);
         if (request.source().isPresent() && !kernel.leader().isProven(client)) {
             // A request that is passed on to the leader has too little time to learn why a source is silent.
-            var _ = read(request.source().get(), source -> source.topics().clusterId());
+            var _ = read(completed(request), SourceRequests::clusterId);
         }
         return LeaderWork.apply(kernel, request, client, () -> {
             var _ = LinkDecisions.known(cluster.image(), request.name());
-            Optional<LinkSource> source = request.source().isPresent()
-                    ? Optional.of(store(request.source().get()))
-                    : Optional.empty();
+            Optional<LinkSource> source =
+                    request.source().isPresent() ? Optional.of(store(completed(request))) : Optional.empty();
             cluster.change(image -> LinkDecisions.alter(image, request, source));
             return new AlterLink.Result();
         });
+    }
+
+    /** A change of the cluster's address keeps the registry, and a change of the registry keeps the address. */
+    private SourceContact completed(AlterLink request) {
+        try {
+            return sources.completed(
+                    request.source().orElseThrow(),
+                    LinkDecisions.known(cluster.image(), request.name()).source());
+        } catch (SourceException e) {
+            throw Refusals.ofSource(e);
+        }
+    }
+
+    /** Also tries the registry. */
+    private static String clusterId(Source source) {
+        if (source instanceof SourceWithRegistry named) {
+            named.registry().check();
+        }
+        return source.topics().clusterId();
     }
 
     private LinkSource store(SourceContact contact) throws InterruptedException {
@@ -101,14 +123,14 @@ final class SourceRequests {
         return sources.store(contact.addresses(), new SourceSettings(contact.settings()), clusterId);
     }
 
-    private <T> T read(SourceContact contact, Function<Source, T> reading) {
+    private <T> T read(SourceContact contact, SourceConnection.Reading<T> reading) throws InterruptedException {
         LinkDecisions.check(contact);
         if (!slots.tryAcquire()) {
             throw new RequestException(
                     ErrorCode.OVERLOADED, "the broker is checking " + AT_ONCE + " sources; try again");
         }
         try (Source source = sources.open(contact.addresses(), new SourceSettings(contact.settings()))) {
-            return reading.apply(source);
+            return reading.from(source);
         } catch (ConfigException e) {
             throw new RequestException(ErrorCode.INVALID_CONFIG, Refusals.text(e));
         } catch (SourceException e) {

@@ -1,8 +1,10 @@
 package io.gokafka.broker.feature.links.copy;
 
+import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceTopics;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.hosting.HostedPartitions;
@@ -76,13 +78,15 @@ public final class Copiers implements PartitionCopies {
      * Adds the job that copies and promotes.
      *
      * @param sources opens a link's source. It may throw {@link SourceException} or {@link ConfigException}, and is then asked again later
+     * @param gates makes the gate of a link, by the link's id
      */
-    public static PartitionCopies install(FeatureContext context, Function<LinkSource, Source> sources) {
+    public static PartitionCopies install(
+            FeatureContext context, Function<LinkSource, Source> sources, Function<UUID, RecordGate> gates) {
         CopyMemory memory = CopyMemory.ofHeap(Runtime.getRuntime().maxMemory());
         Copiers copiers = new Copiers(
                 context.kernel().metadata(),
                 context.kernel().hosted(),
-                new CopyServices(sources, memory, InstantSource.system(), System::nanoTime));
+                new CopyServices(sources, gates, memory, InstantSource.system(), System::nanoTime));
         context.addJob(copiers.job());
         return copiers;
     }
@@ -174,7 +178,8 @@ public final class Copiers implements PartitionCopies {
 
     private LinkCopier linkCopier(LinkSet link) {
         return links.computeIfAbsent(link.id(), _ -> {
-            LinkCopier copier = new LinkCopier(link.name(), services);
+            LinkCopier copier =
+                    new LinkCopier(link.name(), services, services.gates().apply(link.id()));
             copier.start();
             return copier;
         });

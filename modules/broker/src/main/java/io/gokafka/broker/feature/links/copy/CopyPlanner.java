@@ -114,7 +114,9 @@ final class CopyPlanner {
             return Optional.empty();
         }
         if (hasRecords || note.stage() != CopyNote.Stage.FIRST_PASS) {
-            if (sourceStart > rules.acceptedBelow()) {
+            // A first pass loses nothing here, because a copy follows the source's start. An accepted gap may have
+            // grown since.
+            if (note.stage() != CopyNote.Stage.FIRST_PASS && end >= rules.acceptedBelow()) {
                 return Optional.of(Stops.gap(end, sourceStart));
             }
             // The markers of the open transactions may be in the gap. So the records go first, and then the
@@ -144,9 +146,11 @@ final class CopyPlanner {
             skipTo(fetchOffset);
         }
         followStart(fetched.start());
-        boolean hasReachedEnd = completeness.observe(fetched.end(), askedAt, end);
-        if (hasReachedEnd && (note.stage() == CopyNote.Stage.FIRST_PASS || isNoteDue(rules))) {
+        boolean hasReachedAnEnd = completeness.observe(fetched.end(), askedAt, end);
+        if (note.stage() == CopyNote.Stage.FIRST_PASS && fetched.end() == end) {
             write(CopyNote.Stage.FOLLOWING, note.epoch(), false);
+        } else if (hasReachedAnEnd && isNoteDue(rules)) {
+            write(note.stage(), note.epoch(), false);
         }
         return Optional.empty();
     }

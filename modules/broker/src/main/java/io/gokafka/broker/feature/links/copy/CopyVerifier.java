@@ -5,6 +5,7 @@ import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.source.Fetched;
 import io.gokafka.api.source.Source;
@@ -116,6 +117,8 @@ final class CopyVerifier {
                 case Fetched.Recreated _ -> comparison.differ("the source's topic was deleted and created again");
                 case Fetched.Unreadable(long at, String why) ->
                     comparison.differ("the source's batch at offset " + at + " cannot be read: " + why);
+                case Fetched.Failed(SourceException.Refused refusal) ->
+                    comparison.differ("not compared: " + refusal.getMessage());
                 case Fetched.Failed(SourceException failure) -> throw failure;
             }
         }
@@ -170,7 +173,7 @@ final class CopyVerifier {
             List<RecordBatch> piece = new ArrayList<>();
             if (from < to) {
                 releasePiece();
-                try (StoredBatches stored = partition.reader().findIgnoringDelay(from, READ_BYTES)) {
+                try (StoredBatches stored = partition.reader().find(from, READ_BYTES, Isolation.READ_DELAYED)) {
                     loaded = stored.load(memory);
                     loaded.batches().forEach(piece::add);
                 }

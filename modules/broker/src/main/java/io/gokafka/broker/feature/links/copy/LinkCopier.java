@@ -51,12 +51,14 @@ final class LinkCopier {
     private final Semaphore signal = new Semaphore(0);
     private final Thread thread;
     private final CopyRate rate;
+    private final RecordGate gate;
     private volatile @Nullable Work work;
     private volatile boolean isClosed;
     private @Nullable Connection connection;
     private Set<PartitionCopier> active = Set.of();
 
-    LinkCopier(String name, CopyServices services) {
+    LinkCopier(String name, CopyServices services, RecordGate gate) {
+        this.gate = gate;
         this.services = services;
         this.rate = new CopyRate(services.nanos().getAsLong());
         this.thread = Thread.ofVirtual().name("link-" + name).unstarted(this::run);
@@ -151,14 +153,16 @@ final class LinkCopier {
             return wait.toNanos();
         }
         int maxBytes = rate.fetchBytes(services.memory().fetchBytes(now.links()));
-        Map<TopicPartition, Fetched> answers = reader(now.source()).fetch(positions, maxBytes, wait);
+        Connection open = connect(now.source());
+        Map<TopicPartition, Fetched> answers = open.reader().fetch(positions, maxBytes, wait);
+        RecordGate.Pass pass = gate.fetched(open.source());
         boolean hadRoom = answers.values().stream()
                 .noneMatch(each ->
                         each instanceof Fetched.Batches read && !read.batches().isEmpty());
         answers.forEach((name, answer) -> {
             PartitionCopier copier = asking.get(name);
             if (copier != null) {
-                rate.fetched(copier.take(answer, hadRoom));
+                rate.fetched(copier.take(answer, hadRoom, pass));
             }
         });
         return 0;
@@ -175,7 +179,7 @@ final class LinkCopier {
         }
     }
 
-    private SourceReader reader(LinkSource wanted) {
+    private Connection connect(LinkSource wanted) {
         if (connection == null || !connection.of().equals(wanted)) {
             disconnect();
             Source source = services.sources().apply(wanted);
@@ -186,7 +190,7 @@ final class LinkCopier {
                 throw e;
             }
         }
-        return connection.reader();
+        return connection;
     }
 
     private void disconnect() {

@@ -112,8 +112,9 @@ final class PartitionCopier implements StepQueue.Listener {
      * Takes the answer to what was last {@linkplain #wanted wanted}. Returns the bytes of the answer's batches.
      *
      * @param hadRoom whether no partition's batches have used up the bytes of the fetch
+     * @param pass what the answer's records wait for
      */
-    long take(Fetched answer, boolean hadRoom) {
+    long take(Fetched answer, boolean hadRoom, RecordGate.Pass pass) {
         Attempt current = attempt;
         Asked question = asked;
         asked = null;
@@ -141,12 +142,14 @@ final class PartitionCopier implements StepQueue.Listener {
             if (plan.steps().isEmpty() && read.end() <= partition.reader().highWatermark()) {
                 status.succeeded(0);
             }
-            if (hadRoom || !read.batches().isEmpty()) {
+            // A source of an earlier version holds delayed records back until they are due.
+            boolean mayHoldBack = partition.config().timestamps().deliveryDelayMillis() > 0;
+            if (!mayHoldBack && (hadRoom || !read.batches().isEmpty())) {
                 long offset = current.planner().position(SourceTopics.NO_ID).offset();
                 emptyTail.observe(read, offset, question.millis()).ifPresent(status::failed);
             }
         }
-        current.queue().add(plan.steps());
+        current.queue().add(plan.steps(), bytes == 0 ? () -> {} : pass);
         return bytes;
     }
 

@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.links.copy;
 
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.source.SourceException;
 import io.gokafka.broker.partition.CopySession;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
@@ -38,10 +39,12 @@ final class StepQueue {
         void freed();
     }
 
+    private record Steps(List<CopyStep> all, RecordGate.Pass pass) {}
+
     private final CopySession session;
     private final CopyMemory memory;
     private final Listener listener;
-    private final Deque<List<CopyStep>> waiting = new ArrayDeque<>();
+    private final Deque<Steps> waiting = new ArrayDeque<>();
     private final AtomicLong held = new AtomicLong();
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private boolean isRunning;
@@ -66,46 +69,48 @@ final class StepQueue {
         return held.get() == 0;
     }
 
-    void add(List<CopyStep> steps) {
+    /** The steps are applied once their pass lets them. */
+    void add(List<CopyStep> steps, RecordGate.Pass pass) {
         if (steps.isEmpty()) {
             return;
         }
         long size = sizeOf(steps);
         held.addAndGet(size);
         memory.take(size);
-        if (enqueue(steps)) {
+        if (enqueue(new Steps(steps, pass))) {
             Thread.ofVirtual().name("link-writer").start(this::run);
         }
     }
 
     /** Returns whether a thread has to be started. */
-    private synchronized boolean enqueue(List<CopyStep> steps) {
+    private synchronized boolean enqueue(Steps steps) {
         waiting.addLast(steps);
         boolean wasRunning = isRunning;
         isRunning = true;
         return !wasRunning;
     }
 
-    private synchronized Optional<List<CopyStep>> next() {
+    private synchronized Optional<Steps> next() {
         isRunning = !waiting.isEmpty();
         return Optional.ofNullable(waiting.pollFirst());
     }
 
     private void run() {
-        for (Optional<List<CopyStep>> steps = next(); steps.isPresent(); steps = next()) {
-            long size = sizeOf(steps.get());
-            long bytes = bytesOf(steps.get());
+        for (Optional<Steps> steps = next(); steps.isPresent(); steps = next()) {
+            long size = sizeOf(steps.get().all());
+            long bytes = bytesOf(steps.get().all());
             var _ = apply(steps.get()).whenComplete((_, fault) -> settle(size, bytes, fault));
         }
     }
 
-    private CompletableFuture<Void> apply(List<CopyStep> steps) {
+    private CompletableFuture<Void> apply(Steps steps) {
         try {
-            for (CopyStep step : steps) {
+            steps.pass().await();
+            for (CopyStep step : steps.all()) {
                 step.applyTo(session);
             }
             return session.committed();
-        } catch (ConsensusException | RequestException | InterruptedException e) {
+        } catch (ConsensusException | RequestException | SourceException | InterruptedException e) {
             return CompletableFuture.failedFuture(e);
         } catch (RuntimeException defect) {
             LOG.log(Level.WARNING, "a link could not append to a copy, and will try again", defect);

@@ -5,6 +5,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.request.AskForSourceSettings;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareSourceSettings;
+import io.gokafka.api.request.SourceContact;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceProvider;
@@ -14,11 +15,13 @@ import io.gokafka.broker.extension.LocalResources;
 import io.gokafka.broker.metadata.LinkSource;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +38,10 @@ import java.util.stream.Collectors;
 public final class LinkSources {
     private static final System.Logger LOG = System.getLogger(LinkSources.class.getName());
     private static final String ID = "id";
+
+    /** Says in the metadata that the stored settings name a registry. */
+    private static final String REGISTRY = "registry";
+
     private static final Duration LOOK = Duration.ofSeconds(5);
     private static final int MAX_CHARACTERS = 512 << 10;
 
@@ -95,7 +102,46 @@ public final class LinkSources {
             throw new ConfigException("the source's settings have " + size + " characters, and allowed are "
                     + MAX_CHARACTERS + ": use a trust store with fewer certificates");
         }
-        return providers.apply(settings.plugin()).open(addresses, settings);
+        if (!settings.values().getOrDefault(SourceContact.REGISTRY_URL, "").isEmpty()
+                && !kernel.metadata().image().level().includes(FeatureLevel.STANDBY)) {
+            throw new ConfigException("a link with a registry needs feature level " + FeatureLevel.STANDBY.number()
+                    + ": upgrade all brokers, and raise the level");
+        }
+        return open(settings.plugin(), addresses, settings);
+    }
+
+    /** The settings of the registry are no business of the plugin. */
+    private Source open(String plugin, List<HostPort> addresses, SourceSettings settings) {
+        Optional<RestRegistry> registry = RestRegistry.of(ofRegistry(settings.values(), true));
+        Source cluster =
+                providers.apply(plugin).open(addresses, new SourceSettings(ofRegistry(settings.values(), false)));
+        return registry.<Source>map(named -> new SourceWithRegistry(cluster, named))
+                .orElse(cluster);
+    }
+
+    private static Map<String, String> ofRegistry(Map<String, String> settings, boolean wanted) {
+        Map<String, String> chosen = new HashMap<>(settings);
+        chosen.keySet().removeIf(name -> name.startsWith(SourceContact.REGISTRY_PREFIX) != wanted);
+        return chosen;
+    }
+
+    /**
+     * Fills in the half of a change that the operator has left out: the cluster, or its registry. A login never goes to another address.
+     *
+     * @throws SourceException.NoAnswer when the change needs the link's settings, and this broker lacks them
+     */
+    public SourceContact completed(SourceContact change, LinkSource old) {
+        boolean namesRegistry = change.settings().containsKey(SourceContact.REGISTRY_URL);
+        boolean keepsCluster = namesRegistry && change.addresses().isEmpty();
+        boolean keepsRegistry = !namesRegistry && old.settings().containsKey(REGISTRY);
+        if (!keepsCluster && !keepsRegistry) {
+            return change;
+        }
+        Map<String, String> before =
+                idOf(old).map(id -> stored(id).values()).orElse(Map.of(SourceSettings.PLUGIN, old.provider()));
+        Map<String, String> settings = ofRegistry(keepsCluster ? before : change.settings(), false);
+        settings.putAll(ofRegistry(keepsRegistry ? before : change.settings(), true));
+        return new SourceContact(keepsCluster ? old.addresses() : change.addresses(), settings);
     }
 
     /**
@@ -106,7 +152,7 @@ public final class LinkSources {
     public Source open(LinkSource source) {
         SourceSettings settings = idOf(source).map(this::stored).orElse(SourceSettings.NONE);
         try {
-            return providers.apply(source.provider()).open(source.addresses(), settings);
+            return open(source.provider(), source.addresses(), settings);
         } catch (ConfigException e) {
             throw new SourceException.NoAnswer(
                     "broker '" + kernel.self() + "' cannot read the source: " + e.getMessage());
@@ -127,7 +173,11 @@ public final class LinkSources {
         }
         UUID id = UUID.randomUUID();
         exchange.spread(id, settings);
-        return new LinkSource(settings.plugin(), addresses, Map.of(ID, id.toString()), clusterId);
+        Map<String, String> known = new HashMap<>(Map.of(ID, id.toString()));
+        if (!settings.values().getOrDefault(SourceContact.REGISTRY_URL, "").isEmpty()) {
+            known.put(REGISTRY, "");
+        }
+        return new LinkSource(settings.plugin(), addresses, known, clusterId);
     }
 
     private SourceSettings stored(UUID id) {

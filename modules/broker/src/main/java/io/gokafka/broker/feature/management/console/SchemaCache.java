@@ -4,6 +4,7 @@ import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaDependency;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.ReferencedSchema;
+import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormats;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -12,6 +12,7 @@ import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.feature.schema.state.Subject;
 import io.gokafka.broker.state.Decision;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Soft and permanent deletion. A live schema never loses a reference, and a readable id never loses the text of one. */
@@ -59,6 +60,20 @@ public final class Deletions {
         return SchemaCodec.decision(
                 List.of(new SchemaRecord.VersionsDeleted(name, List.of(version.version()), request.permanent())),
                 new DeleteSchemaVersion.Result(version.version()));
+    }
+
+    /** Deletes a version that a link has copied, whatever the subject's mode. Does nothing when the version has another id by now. */
+    public static Decision<Boolean> deleteCopy(SchemasState state, SchemaVersion copied, boolean permanent) {
+        Optional<SchemaVersion> version = state.subject(copied.subject())
+                .map(subject -> subject.versions().get(copied.version()))
+                .filter(found -> found.id() == copied.id() && (permanent || !found.deleted()));
+        if (version.isEmpty()) {
+            return Decision.unchanged(false);
+        }
+        checkUnreferenced(state, version.get(), permanent, _ -> false);
+        return SchemaCodec.decision(
+                List.of(new SchemaRecord.VersionsDeleted(copied.subject(), List.of(copied.version()), permanent)),
+                true);
     }
 
     /** A soft deletion comes first, and a permanent one second. */

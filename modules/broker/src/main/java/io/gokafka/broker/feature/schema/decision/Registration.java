@@ -24,6 +24,7 @@ import java.util.Set;
  * @param passed the comparisons that the candidate has passed
  * @param recoveries how often the cluster was recovered
  * @param now in milliseconds since 1970
+ * @param isCopy whether a link imports the version. No mode applies then
  */
 public record Registration(
         RegisterSchema request,
@@ -31,7 +32,8 @@ public record Registration(
         Set<Comparisons.Key> passed,
         Capacity capacity,
         int recoveries,
-        long now) {
+        long now,
+        boolean isCopy) {
     /** A lost majority may have given out ids that no survivor has heard of, and records may carry these ids. */
     static final int IDS_SKIPPED_BY_RECOVERY = 1_000_000;
 
@@ -71,12 +73,14 @@ public record Registration(
         if (request.id() == 0 || !isImport(state)) {
             candidate.checkValid();
         }
-        SettingsDecisions.checkWritable(state, subject);
+        if (!isCopy) {
+            SettingsDecisions.checkWritable(state, subject);
+        }
         return isImport(state) ? importVersion(state) : addNextVersion(state);
     }
 
     private boolean isImport(SchemasState state) {
-        return SettingsDecisions.inEffect(state, request.subject()).mode() == SchemaMode.IMPORT;
+        return isCopy || SettingsDecisions.inEffect(state, request.subject()).mode() == SchemaMode.IMPORT;
     }
 
     /** The version that makes this request a repetition. */

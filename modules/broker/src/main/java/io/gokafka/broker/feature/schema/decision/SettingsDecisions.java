@@ -67,6 +67,15 @@ public final class SettingsDecisions {
         return change(state, subject, after, capacity, new AlterSchemaMode.Result(before));
     }
 
+    /** Gives a subject the settings that a link has read. The whole registry keeps its own mode. */
+    public static Decision<Boolean> copy(SchemasState state, String subject, SchemaSettings there, Capacity capacity) {
+        Optional<SchemaMode> mode = subject.equals(SchemaSettings.REGISTRY)
+                ? state.settings(subject).mode()
+                : there.mode();
+        return change(
+                state, subject, new SchemaSettings(there.compatibility(), there.normalize(), mode), capacity, true);
+    }
+
     private static boolean hasSchemas(SchemasState state, String subject) {
         return subject.equals(SchemaSettings.REGISTRY)
                 ? state.subjects().values().stream().anyMatch(each -> each.count(false) > 0)

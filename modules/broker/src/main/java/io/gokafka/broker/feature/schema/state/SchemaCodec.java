@@ -125,7 +125,7 @@ public final class SchemaCodec {
     }
 
     /** These bytes are also part of {@link SchemaContent#meaning}. */
-    static void write(SchemaMetadata metadata, ByteWriter out) {
+    public static void write(SchemaMetadata metadata, ByteWriter out) {
         out.number(metadata.properties().size());
         metadata.properties().forEach((name, value) -> out.text(name).text(value));
         out.number(metadata.tags().size());
@@ -180,7 +180,8 @@ public final class SchemaCodec {
         return new SchemaAdded(id, content.withMetadata(readMetadata(in)), Optional.of(guid));
     }
 
-    private static SchemaMetadata readMetadata(ByteReader in) {
+    /** Reads what {@link #write(SchemaMetadata, ByteWriter)} has written. */
+    public static SchemaMetadata readMetadata(ByteReader in) {
         Map<String, String> properties = new HashMap<>();
         for (int left = in.length(); left > 0; left--) {
             properties.put(in.text(), in.text());

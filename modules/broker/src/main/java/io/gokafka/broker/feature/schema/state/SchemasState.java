@@ -85,6 +85,11 @@ public final class SchemasState implements ReplicatedState {
         return settings.getOrDefault(subject, SchemaSettings.NONE);
     }
 
+    /** All that is set, by subject. */
+    public Map<String, SchemaSettings> allSettings() {
+        return Collections.unmodifiableMap(settings);
+    }
+
     /** The versions that have an id, also softly deleted ones. */
     public Collection<SchemaVersion> versionsOf(int id) {
         return Collections.unmodifiableCollection(

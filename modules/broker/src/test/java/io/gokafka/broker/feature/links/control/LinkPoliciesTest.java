@@ -4,22 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CopyStatus;
-import io.gokafka.api.request.LinkScope;
-import io.gokafka.api.security.Acl;
-import io.gokafka.api.security.Operation;
-import io.gokafka.api.security.ResourceType;
-import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.source.Outcome;
-import io.gokafka.api.source.Source;
-import io.gokafka.api.source.SourceAccess;
 import io.gokafka.api.source.SourceLogs;
 import io.gokafka.api.source.SourceTopics;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.CopyState;
-import io.gokafka.broker.metadata.SecurityImage;
-import io.gokafka.tck.source.InMemorySource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,22 +35,11 @@ final class LinkPoliciesTest {
     }
 
     @Test
-    void anOffsetGoesBackOnlyWithTheSource() {
-        CommittedOffset own = new CommittedOffset(50, "", 0, 3);
-        assertEquals(Optional.of(60L), next(60, OptionalLong.of(10), own, 100));
-        assertEquals(Optional.of(55L), next(60, OptionalLong.of(10), own, 55));
-        assertEquals(Optional.empty(), next(60, OptionalLong.of(10), own, 40));
-        assertEquals(Optional.empty(), next(20, OptionalLong.of(10), own, 100));
-        assertEquals(Optional.of(5L), next(5, OptionalLong.of(10), own, 100));
-        assertEquals(Optional.empty(), next(5, OptionalLong.empty(), own, 100));
-        assertEquals(Optional.of(5L), next(5, OptionalLong.empty(), CommittedOffset.of(50), 100));
-    }
-
-    @Test
     void aPromotionNeedsEqualEndsAndNoOpenTransaction() {
         assertEquals(Optional.empty(), PromotionRules.obstacle(copy(false), bounds(ID, 10, 10)));
         assertTrue(PromotionRules.obstacle(copy(false), bounds(ID, 12, 12))
                 .orElseThrow()
+                .why()
                 .contains("2 offsets"));
         assertTrue(PromotionRules.obstacle(copy(false), bounds(ID, 9, 9)).isPresent());
         assertTrue(PromotionRules.obstacle(copy(false), bounds(ID, 8, 10)).isPresent());
@@ -97,8 +76,10 @@ final class LinkPoliciesTest {
         CopyStatus status = new CopyStatus(
                 ID, 0, CopyStatus.State.COPYING, 10, OptionalLong.of(13), false, 0, "", OptionalLong.empty());
         Copy behind = new Copy(copy(false).record(), 1, List.of(status));
-        assertTrue(
-                PromotionRules.obstacle(behind, bounds(ID, 10, 10)).orElse("").contains("3 offsets"));
+        assertTrue(PromotionRules.obstacle(behind, bounds(ID, 10, 10))
+                .orElseThrow()
+                .why()
+                .contains("3 offsets"));
         assertEquals(
                 List.of("Lost: 3 offsets that only the source has (partition 0 from 10 to 12)."),
                 PromotionRules.losses(behind, bounds(ID, 10, 10), true));
@@ -107,10 +88,11 @@ final class LinkPoliciesTest {
     @Test
     void aCopyHasTheDelayOfItsSource() {
         Map<String, String> delayed = Map.of("delivery.delay.ms", "5", "message.timestamp.type", "LogAppendTime");
-        assertEquals(delayed, CopiedSettings.ofNewCopy(new SourceTopics.Settings(delayed, Set.of()), 1));
+        assertEquals(delayed, CopiedSettings.ofNewCopy(new SourceTopics.Settings(delayed, Set.of()), false, 1));
         assertEquals(
                 Map.of(),
-                CopiedSettings.ofNewCopy(new SourceTopics.Settings(Map.of("delivery.delay.ms", "0"), Set.of()), 1));
+                CopiedSettings.ofNewCopy(
+                        new SourceTopics.Settings(Map.of("delivery.delay.ms", "0"), Set.of()), false, 1));
     }
 
     @Test
@@ -120,43 +102,27 @@ final class LinkPoliciesTest {
                 Set.of());
         assertEquals(
                 Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"),
-                CopiedSettings.ofNewCopy(source, 1));
-        assertEquals("2", CopiedSettings.ofNewCopy(source, 3).get("min.insync.replicas"));
+                CopiedSettings.ofNewCopy(source, false, 1));
+        assertEquals("2", CopiedSettings.ofNewCopy(source, false, 3).get("min.insync.replicas"));
     }
 
     @Test
-    void aCopyDoesNotDemandTheSchemaIdsOfItsSource() {
+    void aCopyDemandsSchemaIdsOnlyWithTheSourcesSchemas() {
         String name = "confluent.value.schema.validation";
-        assertEquals(
-                new CopiedSettings(Map.of(), List.of(name + "=true")),
-                CopiedSettings.of(new SourceTopics.Settings(Map.of(name, "true"), Set.of(name))));
+        SourceTopics.Settings source = new SourceTopics.Settings(Map.of(name, "true"), Set.of(name));
+        assertEquals(new CopiedSettings(Map.of(), Set.of(), List.of(name + "=true")), CopiedSettings.of(source, false));
+        assertEquals(new CopiedSettings(Map.of(name, "true"), Set.of(), List.of()), CopiedSettings.of(source, true));
     }
 
     @Test
-    void noAclIsCopiedWithoutTheDenials() {
-        Acl allow = Acl.allow("ann", Operation.READ, ResourceType.TOPIC, "*");
+    void aCopyTakesDeadLettersAndCompressesAsItsSourceDoes() {
+        Map<String, String> set = Map.of("errors.deadletterqueue.group.enable", "true", "compression.type", "zstd");
         assertEquals(
-                List.of(allow.denied(), allow), access(allow, allow.denied()).acls());
-        AccessPlan blocked = access(allow, allow.denied().from("no host"));
-        assertEquals(List.of(), blocked.acls());
-        assertEquals(1, blocked.obstacles().size());
-    }
-
-    private static AccessPlan access(Acl... acls) {
-        InMemorySource source = new InMemorySource();
-        source.setAccess(
-                new SourceAccess.Acls(List.of(acls), List.of()),
-                new SourceAccess.Quotas(Map.of(), List.of()),
-                List.of());
-        try (Source open = source.connect()) {
-            LinkScope scope = new LinkScope(List.of("*"), List.of(), List.of(), true, true, 0);
-            return AccessPlan.of(open.access(), scope, SecurityImage.EMPTY, SecurityMode.REQUIRED);
-        }
-    }
-
-    private static Optional<Long> next(long source, OptionalLong before, CommittedOffset here, long end) {
-        return OffsetRules.next(CommittedOffset.of(source), before, Optional.of(here), end, 0)
-                .map(CommittedOffset::offset);
+                new CopiedSettings(set, Set.of(), List.of()),
+                CopiedSettings.of(new SourceTopics.Settings(set, set.keySet()), false));
+        assertEquals(
+                new CopiedSettings(Map.of(), set.keySet(), List.of()),
+                CopiedSettings.of(new SourceTopics.Settings(set, Set.of()), false));
     }
 
     private static Copy copy(boolean isOpen) {

@@ -128,8 +128,24 @@ final class CopyPlannerTest {
     }
 
     @Test
-    void anAcceptedGapDoesNotCoverALaterOne() {
-        Plan plan = following().plan(new Fetched.BeforeStart(30), new Rules(OptionalLong.empty(), 20), 0, 0);
-        assertEquals(new Plan(List.of(), Optional.of(Stops.gap(10, 30))), plan);
+    void anAcceptedGapMayGrowButDoesNotCoverALaterOne() {
+        Plan grown = following().plan(new Fetched.BeforeStart(30), new Rules(OptionalLong.empty(), 20), 0, 0);
+        assertEquals(Optional.empty(), grown.stop());
+        Plan later = following().plan(new Fetched.BeforeStart(30), new Rules(OptionalLong.empty(), 10), 0, 0);
+        assertEquals(new Plan(List.of(), Optional.of(Stops.gap(10, 30))), later);
+    }
+
+    @Test
+    void aFirstPassGoesOnBehindTheSourcesRetentionUntilItHasReachedTheEnd() {
+        CopyPlanner planner = planner(CopyNote.Stage.FIRST_PASS, false);
+        assertEquals(
+                Optional.empty(), plan(planner, DELETED, 0, 20, batch(10, 1)).stop());
+        for (long start : List.of(30L, 60L)) {
+            assertEquals(Optional.empty(), stopOf(planner.plan(new Fetched.BeforeStart(start), DELETED, 0, 0)));
+            assertEquals(start, planner.position(SourceTopics.NO_ID).offset());
+            assertEquals(Optional.empty(), stopOf(plan(planner, DELETED, 0, start + 4, batch(start, 1))));
+        }
+        assertEquals(Optional.empty(), stopOf(plan(planner, DELETED, 0, 64, batch(62, 1))));
+        assertEquals(Optional.of(CopyStop.Kind.GAP), stopOf(planner.plan(new Fetched.BeforeStart(90), DELETED, 0, 0)));
     }
 }

@@ -46,7 +46,11 @@ final class CopyWorld implements AutoCloseable {
             broker.metadata,
             broker.hosted,
             new CopyServices(
-                    _ -> source.connect(), memory, () -> Instant.ofEpochMilli(millis.get()), System::nanoTime));
+                    _ -> source.connect(),
+                    _ -> RecordGate.OPEN,
+                    memory,
+                    () -> Instant.ofEpochMilli(millis.get()),
+                    System::nanoTime));
     private Worker job = copiers.job();
     private final UUID topic;
 

@@ -1,4 +1,4 @@
-package io.gokafka.cli.schema;
+package io.gokafka.broker.registry;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -9,10 +9,7 @@ import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
-import io.gokafka.cli.error.CliException;
-import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.schema.RegistryContent.Version;
-import io.gokafka.cli.text.Amounts;
+import io.gokafka.broker.registry.OtherRegistry.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -26,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -51,13 +49,17 @@ public final class RegistryReader {
     /** Many subjects share a schema, which is kept once. */
     private final Map<SchemaDefinition, SchemaDefinition> shared = new ConcurrentHashMap<>();
 
-    /** A reader that has asked nothing yet. */
-    public RegistryReader(RegistryHttp http) {
+    private final AtomicLong characters = new AtomicLong();
+    private final long maxCharacters;
+
+    /** A reader that has asked nothing yet. It fails when the different schemas have more characters than allowed. */
+    public RegistryReader(RegistryHttp http, long maxCharacters) {
+        this.maxCharacters = maxCharacters;
         this.http = http;
     }
 
     /** All subjects of the default context. The registry is read piece by piece, so changes during the reading may be missing. */
-    public RegistryContent read() {
+    public OtherRegistry read() {
         Set<String> all = subjects();
         List<String> subjects =
                 all.stream().filter(name -> !name.startsWith(CONTEXT)).toList();
@@ -71,14 +73,14 @@ public final class RegistryReader {
         each(subjects, subject -> Map.entry(subject, settings(subject, copiesModes)))
                 .forEachOrdered(entry -> settings.put(entry.getKey(), entry.getValue()));
         if (subjects.size() < all.size()) {
-            notes.add("Left out: " + Amounts.plural(all.size() - subjects.size(), "subject")
+            notes.add("Left out: " + plural(all.size() - subjects.size(), "subject")
                     + " in other contexts, as this registry has no contexts.");
         }
         if (withRules.get() > 0) {
-            notes.add("Left out: the rule sets of " + Amounts.plural(withRules.get(), "version")
+            notes.add("Left out: the rule sets of " + plural(withRules.get(), "version")
                     + ". Serialisers that use this registry will not run those rules, nor encrypt fields.");
         }
-        return new RegistryContent(versions, settings, notes, List.copyOf(unread));
+        return new OtherRegistry(versions, settings, notes, List.copyOf(unread));
     }
 
     private static <T, R> Stream<R> each(List<T> items, Function<T, R> read) {
@@ -133,7 +135,7 @@ public final class RegistryReader {
                     listed.subject(),
                     listed.version(),
                     required(json, "id").getAsInt(),
-                    shared.computeIfAbsent(schema, same -> same),
+                    shared.computeIfAbsent(schema, this::counted),
                     field(json, "guid").map(guid -> UUID.fromString(guid.getAsString())),
                     listed.deleted());
         });
@@ -164,6 +166,20 @@ public final class RegistryReader {
                 : List.of();
     }
 
+    private SchemaDefinition counted(SchemaDefinition schema) {
+        if (characters.addAndGet(schema.text().length()) > maxCharacters) {
+            throw new RegistryException(
+                    RegistryException.Kind.REFUSED,
+                    "the registry's schemas have more than " + maxCharacters
+                            + " characters: give the brokers more memory");
+        }
+        return schema;
+    }
+
+    private static String plural(int count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
     private static SchemaDefinition.Reference reference(JsonElement element) {
         JsonObject json = element.getAsJsonObject();
         return new SchemaDefinition.Reference(
@@ -176,8 +192,8 @@ public final class RegistryReader {
     private boolean copiesModes(List<String> notes) {
         try {
             return !isReadOnly("/mode");
-        } catch (CliException e) {
-            if (e.exitCode() != ExitCode.FAILED) {
+        } catch (RegistryException e) {
+            if (e.kind() != RegistryException.Kind.REFUSED) {
                 throw e;
             }
             notes.add("Left out: the modes of subjects, as the source refuses GET /mode.");

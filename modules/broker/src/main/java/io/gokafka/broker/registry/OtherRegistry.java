@@ -1,7 +1,9 @@
-package io.gokafka.cli.schema;
+package io.gokafka.broker.registry;
 
+import io.gokafka.api.request.ListSchemas;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaSettings;
+import io.gokafka.api.request.SchemaVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,13 +17,15 @@ import java.util.UUID;
  * @param notes what the registry has and an import leaves out, for people
  * @param unread the subjects and the versions that the registry has listed, and then has not found
  */
-public record RegistryContent(
+public record OtherRegistry(
         List<Version> versions, Map<String, SchemaSettings> settings, List<String> notes, List<String> unread) {
     /** One version of a subject. */
     public record Version(
             String subject, int version, int id, SchemaDefinition schema, Optional<UUID> guid, boolean deleted) {
-        SchemaName.Version name() {
-            return new SchemaName.Version(subject, version);
+        /** The same as the registry's own listings have it. The time of the registration is unknown. */
+        public ListSchemas.Entry entry() {
+            return new ListSchemas.Entry(
+                    new SchemaVersion(subject, version, id, schema.type(), deleted, 0, guid), schema);
         }
 
         @Override

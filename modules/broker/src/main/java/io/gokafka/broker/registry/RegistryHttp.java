@@ -1,4 +1,4 @@
-package io.gokafka.cli.schema;
+package io.gokafka.broker.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,10 +7,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import io.gokafka.api.security.ClientSecurity;
-import io.gokafka.cli.error.CliException;
-import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.broker.registry.RegistryException.Kind;
+import io.gokafka.broker.text.Printable;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -27,11 +25,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /**
  * Reads from another registry's REST API. Follows no redirect, so the login goes only to the address that the user has named. Failures are
- * {@link CliException}s. Safe for use by several threads.
+ * {@link RegistryException}s. Safe for use by several threads.
  */
 public final class RegistryHttp implements AutoCloseable {
     private static final int MOST_BYTES = 32 << 20;
@@ -40,33 +40,52 @@ public final class RegistryHttp implements AutoCloseable {
     private static final Set<Integer> PASSING = Set.of(429, 500, 502, 503, 504);
     private static final int MOST_QUOTED = 300;
 
+    /** The flags that the user has given the URL and the file with the login by, for messages. */
+    public record Flags(String url, String file) {}
+
+    /**
+     * How to log in.
+     *
+     * @param tls empty for the authorities that the JDK knows
+     * @param authorization gives the value of that header
+     */
+    public record Login(Optional<SSLContext> tls, Optional<Supplier<String>> authorization) {
+        /** No login. */
+        public static final Login NONE = new Login(Optional.empty(), Optional.empty());
+    }
+
     private final URI address;
-    private final Optional<ClientSecurity> login;
+    private final Login login;
     private final Duration timeout;
+    private final Flags flags;
     private final HttpClient http;
 
-    /** The timeout holds for each request. */
-    public RegistryHttp(URI address, Optional<ClientSecurity> login, Duration timeout) {
-        this.address = address;
+    /** The timeout holds for each request. Nothing is connected yet. */
+    public RegistryHttp(String url, Login login, Duration timeout, Flags flags) {
+        this.address = address(url, flags);
         this.login = login;
         this.timeout = timeout;
+        this.flags = flags;
         HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-        login.ifPresent(security -> builder.sslContext(security.tls()));
+        login.tls().ifPresent(builder::sslContext);
         http = builder.build();
     }
 
-    /** Reads the value of {@code --from}. The messages quote no URL, as a URL may hold a password. */
-    public static URI address(String url) {
+    /** Checks a URL. The messages quote no URL, as a URL may hold a password. */
+    public static URI address(String url, Flags flags) {
         if (url.contains("@")) {
-            throw CliException.usage("--from: a password would stand in the process list; write"
-                    + " basic.auth.user.info=USER:PASSWORD into a file, and add --source-config FILE");
+            throw new RegistryException(
+                    Kind.BAD_URL,
+                    flags.url() + ": a password would stand in the process list; write"
+                            + " basic.auth.user.info=USER:PASSWORD into a file, and add " + flags.file() + " FILE");
         }
         try {
             URI uri = new URI(url.replaceFirst("/+$", ""));
             boolean isHttp = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
             if (isHttp && uri.getRawAuthority() != null && uri.getHost() == null) {
-                throw CliException.usage(
-                        "--from: the host's name or the port is not valid in a URL; give its IP address");
+                throw new RegistryException(
+                        Kind.BAD_URL,
+                        flags.url() + ": the host's name or the port is not valid in a URL; give its IP address");
             }
             if (isHttp
                     && uri.getHost() != null
@@ -78,7 +97,8 @@ public final class RegistryHttp implements AutoCloseable {
         } catch (URISyntaxException e) {
             // The same message as for the other faults.
         }
-        throw CliException.usage("--from needs one URL, as http://HOST:8081 or https://HOST/PATH");
+        throw new RegistryException(
+                Kind.BAD_URL, flags.url() + " needs one URL, as http://HOST:8081 or https://HOST/PATH");
     }
 
     /** A subject as one segment of a path. */
@@ -98,10 +118,25 @@ public final class RegistryHttp implements AutoCloseable {
         return Optional.of(json(answer.body()).orElseThrow(() -> notARegistry(path)));
     }
 
+    /** Whether the registry has a schema with an id. */
+    public boolean hasId(int id) {
+        return find("/schemas/ids/" + id).isPresent();
+    }
+
+    /** Fails unless the URL leads to a registry that takes the login. */
+    public void check() {
+        String path = "/subjects?limit=1";
+        if (find(path).filter(JsonElement::isJsonArray).isEmpty()) {
+            throw notARegistry(path);
+        }
+    }
+
     /** For an answer that has another form than a registry's. */
-    CliException notARegistry(String path) {
-        return CliException.failed(
-                address + " does not answer GET " + path + " as a schema registry does; check the URL of --from");
+    RegistryException notARegistry(String path) {
+        return new RegistryException(
+                Kind.REFUSED,
+                address + " does not answer GET " + path + " as a schema registry does; check the URL of "
+                        + flags.url());
     }
 
     private HttpResponse<String> answer(String path) {
@@ -120,20 +155,18 @@ public final class RegistryHttp implements AutoCloseable {
                 Thread.sleep(FIRST_PAUSE.multipliedBy(1L << (attempt - 1)));
             }
         } catch (TimeoutException e) {
-            throw CliException.of(
-                    ExitCode.UNREACHABLE,
-                    address + " has not answered within " + timeout.toSeconds() + " s; nothing was imported",
-                    e);
+            throw new RegistryException(
+                    Kind.NO_ANSWER, address + " has not answered within " + timeout.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw CliException.of(ExitCode.INTERRUPTED, "interrupted while reading " + address, e);
+            throw new RegistryException(Kind.INTERRUPTED, "interrupted while reading " + address);
         }
     }
 
     private HttpResponse<String> send(String path) throws IOException, InterruptedException, TimeoutException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
                 .header("Accept", "application/vnd.schemaregistry.v1+json, application/json");
-        login.flatMap(ClientSecurity::authorization).ifPresent(value -> request.header("Authorization", value.get()));
+        login.authorization().ifPresent(value -> request.header("Authorization", value.get()));
         CompletableFuture<HttpResponse<String>> answer =
                 http.sendAsync(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(UTF_8), MOST_BYTES));
         try {
@@ -145,33 +178,34 @@ public final class RegistryHttp implements AutoCloseable {
         }
     }
 
-    private CliException unreachable(IOException e) {
+    private RegistryException unreachable(IOException e) {
         if (e instanceof SSLException) {
-            return CliException.failed(
+            return new RegistryException(
+                    Kind.REFUSED,
                     "TLS with " + address + " fails: " + e.getMessage()
-                            + "; a private CA is named by ssl.ca.location in the file of --source-config",
-                    e);
+                            + "; a private CA is named by ssl.ca.location in the file of " + flags.file());
         }
         String why = e.getMessage() == null ? "no connection can be made" : e.getMessage();
-        return CliException.of(ExitCode.UNREACHABLE, address + " cannot be read: " + why + "; nothing was imported", e);
+        return new RegistryException(Kind.NO_ANSWER, address + " cannot be read: " + why);
     }
 
-    private CliException refusal(String path, HttpResponse<String> answer) {
+    private RegistryException refusal(String path, HttpResponse<String> answer) {
         String message = json(answer.body()).orElse(null) instanceof JsonObject error
                         && error.get("message") instanceof JsonPrimitive text
                 ? text.getAsString()
                 : "";
         String quoted = message.isEmpty()
                 ? ""
-                : " (" + Texts.printable(message.substring(0, Math.min(message.length(), MOST_QUOTED))) + ")";
+                : " (" + Printable.message(message.substring(0, Math.min(message.length(), MOST_QUOTED))) + ")";
         String advice = switch (answer.statusCode()) {
             case 401, 403 ->
-                "; give a login that may read all subjects by basic.auth.user.info in the file of --source-config";
+                "; give a login that may read all subjects by basic.auth.user.info in the file of " + flags.file();
             case 301, 302, 307, 308 -> "; redirects are not followed, so give the final URL";
             default -> "";
         };
-        return CliException.failed(address + " answers GET " + path + " with status " + answer.statusCode() + quoted
-                + advice + "; nothing was imported");
+        Kind kind = PASSING.contains(answer.statusCode()) ? Kind.NO_ANSWER : Kind.REFUSED;
+        return new RegistryException(
+                kind, address + " answers GET " + path + " with status " + answer.statusCode() + quoted + advice);
     }
 
     private static Optional<JsonElement> json(String body) {

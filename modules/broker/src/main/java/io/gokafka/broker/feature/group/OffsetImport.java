@@ -1,0 +1,100 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.broker.feature.contract.GroupOffsets;
+import io.gokafka.broker.feature.group.state.ChangeSize;
+import io.gokafka.broker.transfer.ImportTerms;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Changes that make a group's offsets follow those in another cluster. Pure. */
+record OffsetImport(Map<TopicPartition, CommittedOffset> put, Set<TopicPartition> removed) {
+    /** What an offset takes beside its group's name and its metadata, with the longest name of a topic. */
+    private static final int OFFSET_BYTES = 350;
+
+    private static final int MAX_CHARACTER_BYTES = 3;
+
+    /**
+     * All changes that would make the offsets equal. No offset lies beyond its copy's end. No offset has a leader epoch, because Java's
+     * consumer would ignore this cluster's lower epochs.
+     */
+    static OffsetImport towards(GroupOffsets there, GroupOffsets here, ImportTerms terms) {
+        Map<TopicPartition, CommittedOffset> put = new TreeMap<>();
+        there.offsets()
+                .forEach((partition, offset) -> terms.end(partition)
+                        .filter(_ -> offset.offset() >= 0)
+                        .ifPresent(end -> put.put(
+                                partition, new CommittedOffset(Math.min(offset.offset(), end), offset.metadata(), 0))));
+        Set<TopicPartition> removed = new TreeSet<>(here.offsets().keySet());
+        removed.removeIf(
+                partition -> put.containsKey(partition) || terms.end(partition).isEmpty());
+        return new OffsetImport(put, removed);
+    }
+
+    /** The changes that are needed and allowed. A copied offset follows in all ways. An offset that a client has committed only goes forward. */
+    OffsetImport allowedBy(GroupOffsets here) {
+        Map<TopicPartition, CommittedOffset> allowed = new TreeMap<>(put);
+        allowed.entrySet().removeIf(each -> !replaces(each.getValue(), each.getKey(), here));
+        Set<TopicPartition> copied = new TreeSet<>(removed);
+        copied.removeIf(partition -> !here.copied().contains(partition));
+        return new OffsetImport(allowed, copied);
+    }
+
+    private static boolean replaces(CommittedOffset wanted, TopicPartition partition, GroupOffsets here) {
+        CommittedOffset present = here.offsets().get(partition);
+        if (present == null) {
+            return true;
+        }
+        if (here.copied().contains(partition)) {
+            return !isEqual(wanted, present);
+        }
+        // Earlier versions did not mark the offsets that they copied.
+        return wanted.offset() > present.offset() || (isEqual(wanted, present) && present.term() < 0);
+    }
+
+    private static boolean isEqual(CommittedOffset one, CommittedOffset other) {
+        return one.offset() == other.offset() && one.metadata().equals(other.metadata());
+    }
+
+    /** The partitions whose offsets a client would see change. */
+    Stream<TopicPartition> visibleChanges(GroupOffsets here) {
+        return partitions().stream().filter(partition -> {
+            CommittedOffset wanted = put.get(partition);
+            CommittedOffset present = here.offsets().get(partition);
+            return wanted == null || present == null || !isEqual(wanted, present);
+        });
+    }
+
+    Set<TopicPartition> partitions() {
+        Set<TopicPartition> all = new TreeSet<>(put.keySet());
+        all.addAll(removed);
+        return all;
+    }
+
+    /** Pieces that each fit into one batch of the groups' log. */
+    List<OffsetImport> pieces(String group) {
+        List<OffsetImport> pieces = new ArrayList<>();
+        long room = 0;
+        for (TopicPartition partition : partitions()) {
+            if (room <= 0) {
+                pieces.add(new OffsetImport(new TreeMap<>(), new TreeSet<>()));
+                room = ChangeSize.MAX / 2;
+            }
+            CommittedOffset offset = put.get(partition);
+            if (offset == null) {
+                pieces.getLast().removed.add(partition);
+            } else {
+                pieces.getLast().put.put(partition, offset);
+                room -= (long) MAX_CHARACTER_BYTES * offset.metadata().length();
+            }
+            room -= OFFSET_BYTES + (long) MAX_CHARACTER_BYTES * group.length();
+        }
+        return pieces;
+    }
+}

@@ -1,0 +1,69 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.CopyOffsets;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.broker.feature.contract.GroupOffsets;
+import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.transfer.ImportTerms;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Imports offsets below feature level 13, with the requests that earlier versions know. The log has no marks then, so this broker remembers
+ * what it has written. A new leader of the metadata takes each offset for a client's until the offset equals the source's.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ */
+final class UnmarkedOffsets {
+    /** Earlier versions let a copied offset expire. So an offset that stands still is written again after this time. */
+    private static final Duration REFRESH = Duration.ofHours(1);
+
+    private static final int MAX_GROUPS = 100_000;
+
+    private final ClusterCalls cluster;
+    private final InstantSource clock;
+    private final Map<String, Map<TopicPartition, Long>> written = new ConcurrentHashMap<>();
+
+    UnmarkedOffsets(ClusterCalls cluster, InstantSource clock) {
+        this.cluster = cluster;
+        this.clock = clock;
+    }
+
+    GroupOffsets read(String group) throws InterruptedException {
+        Map<TopicPartition, CommittedOffset> offsets = cluster.askCoordinator(
+                        group, new FetchOffsets(group, Optional.empty()))
+                .offsets();
+        Set<TopicPartition> copied = new HashSet<>();
+        written.getOrDefault(group, Map.of()).forEach((partition, offset) -> {
+            CommittedOffset present = offsets.get(partition);
+            if (present != null
+                    && present.offset() == offset
+                    && present.term() < 0
+                    && clock.millis() - present.commitTime() < REFRESH.toMillis()) {
+                copied.add(partition);
+            }
+        });
+        return new GroupOffsets(offsets, copied);
+    }
+
+    void write(String group, Map<TopicPartition, CommittedOffset> offsets, ImportTerms terms)
+            throws InterruptedException {
+        if (offsets.isEmpty()) {
+            return;
+        }
+        var _ = cluster.askCoordinator(
+                group, new CopyOffsets(group, offsets, terms.topicIds(offsets.keySet()), terms.term(), terms.round()));
+        if (written.size() >= MAX_GROUPS) {
+            written.clear();
+        }
+        Map<TopicPartition, Long> own = written.computeIfAbsent(group, _ -> new ConcurrentHashMap<>());
+        offsets.forEach((partition, offset) -> own.put(partition, offset.offset()));
+    }
+}

@@ -1,0 +1,79 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.source.Outcome;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.broker.feature.contract.GroupConfigs;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.Marks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Copies the settings of the groups that read a link's topics, and of the groups that read nothing yet. For one round. */
+record GroupSettingsCopier(ImportRound round, Source source, Seen seen) {
+    /**
+     * What the round has found out about the source's groups.
+     *
+     * @param queues the share groups
+     * @param readers the groups with a position in a topic of the round
+     * @param others the groups that read other topics, or whose positions are unknown
+     */
+    record Seen(Set<String> queues, Set<String> readers, Set<String> others) {}
+
+    /** Returns the findings of what the source has refused; the round has them too. */
+    List<Finding> copy() throws InterruptedException {
+        List<Finding> refused = new ArrayList<>();
+        Set<String> groups = new TreeSet<>(seen.readers());
+        groups.addAll(seen.queues());
+        try {
+            groups.addAll(source.groups().configured());
+        } catch (SourceException.Refused e) {
+            refused.add(Finding.of(
+                    Finding.Kind.NOTE, "The settings of groups that have not read yet are left out", Refusals.text(e)));
+        }
+        Marks copied = round.copiedParts(GroupConfigs.class);
+        for (List<String> some : GroupCopier.chunks(round, groups.stream(), copied)) {
+            List<String> own = some.stream()
+                    .filter(group ->
+                            seen.readers().contains(group) || !seen.others().contains(group))
+                    .toList();
+            var settings = source.groups().settings(own);
+            for (String group : own) {
+                if (settings.get(group) instanceof Outcome.Failed<Map<String, String>>(SourceException.Refused _)) {
+                    // A queue without its settings may skip or drop jobs. Those of a consumer group are timeouts.
+                    refused.add(Finding.of(
+                            seen.queues().contains(group) && seen.readers().contains(group)
+                                    ? Finding.Kind.MISSING
+                                    : Finding.Kind.NOTE,
+                            "The link's user needs DescribeConfigs at the source to copy the settings of groups",
+                            group));
+                } else {
+                    var _ = round.attempt(
+                            GroupCopier.what("settings", group),
+                            () -> copy(group, GroupCopier.valueOf(settings, group), copied));
+                }
+            }
+        }
+        refused.forEach(round::add);
+        return refused;
+    }
+
+    private void copy(String group, Map<String, String> settings, Marks copied) throws InterruptedException {
+        // A group that has moved here may be cleaned up at the source.
+        boolean mayHaveMoved = round.hasPromotedTopics() && !seen.readers().contains(group);
+        if (settings.isEmpty() && (mayHaveMoved || !copied.all().contains(group))) {
+            return;
+        }
+        if (!round.hasLevelFor("the settings of " + group)) {
+            return;
+        }
+        boolean writes = round.mode() != ImportRound.Mode.COMPARE;
+        GroupConfigs configs = round.exported(source, GroupConfigs.class, group).orElse(new GroupConfigs(settings));
+        copied.change(writes ? List.of(group) : List.of(), List.of());
+        round.importPart(GroupConfigs.class, group, configs);
+        copied.change(List.of(), writes && configs.settings().isEmpty() ? List.of(group) : List.of());
+    }
+}

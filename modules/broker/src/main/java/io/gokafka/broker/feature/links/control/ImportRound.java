@@ -1,0 +1,220 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.broker.feature.links.source.SourceExports;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.ImportReport;
+import io.gokafka.broker.transfer.ImportTerms;
+import io.gokafka.broker.transfer.Marks;
+import io.gokafka.broker.transfer.PortableState;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * One reading of a source's state, and its import by the features. Collects what stays different.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ */
+final class ImportRound {
+    /** Begins the text of a step that has failed. */
+    static final String CANNOT_COPY = "The link cannot copy ";
+
+    /** These refusals end when a broker has caught up, or a member has left. */
+    private static final Set<ErrorCode> PASSING = EnumSet.of(
+            ErrorCode.UNKNOWN_TOPIC,
+            ErrorCode.UNKNOWN_PARTITION,
+            ErrorCode.FENCED_TERM,
+            ErrorCode.GROUP_NOT_EMPTY,
+            ErrorCode.INDETERMINATE);
+
+    /** What a round is for. */
+    enum Mode {
+        /** The link's regular work. */
+        FOLLOW,
+        /** The last round of a promotion. A group fails while an open transaction holds offsets of the group. */
+        PROMOTE,
+        /** The last round of a forced promotion. */
+        FORCE,
+        /** Imports, and then compares with the same reading. */
+        VERIFY,
+        /** Only compares. */
+        COMPARE
+    }
+
+    /** A part of a round that may fail alone. */
+    interface Step {
+        void run() throws InterruptedException;
+    }
+
+    /** How much of one kind of state was looked at: the parts with entries, the entries, and the findings of differences. */
+    record Tally(int parts, int entries, int differences) {
+        static final Tally NONE = new Tally(0, 0, 0);
+
+        Tally plus(Tally other) {
+            return new Tally(parts + other.parts, entries + other.entries, differences + other.differences);
+        }
+    }
+
+    private final LinkParts parts;
+    private final LinkSet link;
+    private final Map<String, ImportTerms.Copy> copies;
+    private final Mode mode;
+    private final long term;
+    private final long number;
+    private final Set<String> promoted;
+    private final Predicate<String> ownsTopic;
+    private final Queue<Finding> findings = new ConcurrentLinkedQueue<>();
+    private final Map<Class<?>, Tally> tallies = new ConcurrentHashMap<>();
+
+    /** Throws {@code NOT_LEADER} when the round would import, and this broker does not lead the metadata. */
+    ImportRound(LinkParts parts, LinkSet link, Map<String, ImportTerms.Copy> copies, Mode mode) {
+        this.parts = parts;
+        this.link = link;
+        this.copies = copies;
+        this.mode = mode;
+        this.term = parts.cluster().term();
+        // After the term is read: a follower knows the term of the next leader.
+        if (mode != Mode.COMPARE && !parts.cluster().leads()) {
+            throw new RequestException(ErrorCode.NOT_LEADER, "this broker does not lead the metadata any more");
+        }
+        this.number = parts.rounds().getAsLong();
+        ClusterImage image = parts.cluster().image();
+        List<CopySet> topics = image.links().copiesOf(link.id());
+        this.promoted = topics.stream()
+                .filter(copy -> !copy.state().isCopying())
+                .map(CopySet::name)
+                .collect(Collectors.toSet());
+        Set<UUID> ids = topics.stream().map(CopySet::topic).collect(Collectors.toSet());
+        Predicate<String> matches = NamePatterns.namesOf(link.scope());
+        this.ownsTopic =
+                name -> image.topic(name).map(topic -> ids.contains(topic.id())).orElseGet(() -> matches.test(name));
+    }
+
+    LinkScope scope() {
+        return link.scope();
+    }
+
+    Mode mode() {
+        return mode;
+    }
+
+    Map<String, ImportTerms.Copy> copies() {
+        return copies;
+    }
+
+    boolean hasPromotedTopics() {
+        return !promoted.isEmpty();
+    }
+
+    /** Whether the round has each partition that the link still copies. */
+    boolean hasAllPartitions() {
+        return Copy.allOf(parts.cluster().image(), link.id(), Map.of()).stream()
+                .filter(copy -> copy.state().isCopying())
+                .allMatch(copy -> Optional.ofNullable(copies.get(copy.name()))
+                        .filter(own -> own.ends().size() == copy.partitionCount())
+                        .isPresent());
+    }
+
+    /** Whether this broker has the feature for a kind of state. */
+    boolean knows(Class<?> type) {
+        return parts.states().find(type).isPresent();
+    }
+
+    /** Whether the cluster can store what links copy from feature level 13 on. If not, the item is noted as missing. */
+    boolean hasLevelFor(String item) {
+        boolean has = parts.cluster().image().level().includes(FeatureLevel.STANDBY);
+        if (!has) {
+            add(Finding.of(
+                    Finding.Kind.MISSING,
+                    "Upgrade all brokers, and raise the feature level to " + FeatureLevel.STANDBY.number()
+                            + ". Until then the link does not copy",
+                    item));
+        }
+        return has;
+    }
+
+    /** The parts of a kind of state that the link has copied, so that the link notices when the source deletes one. */
+    Marks copiedParts(Class<?> type) {
+        return LinkMarks.of(parts.cluster(), link.id(), state(type).kind() + " parts");
+    }
+
+    /** What another gokafka exports; empty from other sources. */
+    <S> Optional<S> exported(Source source, Class<S> type, String part) throws InterruptedException {
+        return SourceExports.read(source, state(type), part);
+    }
+
+    /** Has a feature import a part. */
+    <S> void importPart(Class<S> type, String part, S value) throws InterruptedException {
+        PortableState<S> state = state(type);
+        Marks marks = LinkMarks.of(parts.cluster(), link.id(), state.kind());
+        ImportTerms terms = new ImportTerms(
+                "link " + link.name(), copies, ownsTopic, promoted, marks, term, number, mode == Mode.COMPARE);
+        ImportReport report = state.importFrom(part, value, terms);
+        if (mode == Mode.VERIFY) {
+            report.findings().stream().filter(Findings::isLack).forEach(findings::add);
+            report = state.importFrom(part, value, terms.dryRun());
+        }
+        findings.addAll(report.findings());
+        long differences = report.findings().stream()
+                .filter(finding -> finding.kind() == Finding.Kind.DIFFERS)
+                .count();
+        tallies.merge(type, new Tally(Math.min(1, report.entries()), report.entries(), (int) differences), Tally::plus);
+    }
+
+    /**
+     * Runs a step, and notes its failure.
+     *
+     * @param what the step copies, such as "the offsets of group 'billing'"
+     * @return whether the step has succeeded
+     */
+    boolean attempt(String what, Step step) throws InterruptedException {
+        boolean passes;
+        RuntimeException failure;
+        try {
+            step.run();
+            return true;
+        } catch (SourceException e) {
+            passes = e instanceof SourceException.NoAnswer;
+            failure = e;
+        } catch (RequestException e) {
+            passes = e.code().isRetriable() || PASSING.contains(e.code());
+            failure = e;
+        }
+        add(Finding.of(
+                passes ? Finding.Kind.FAILED : Finding.Kind.MISSING, CANNOT_COPY + what, Refusals.text(failure)));
+        return false;
+    }
+
+    void add(Finding finding) {
+        findings.add(finding);
+    }
+
+    List<Finding> findings() {
+        return List.copyOf(findings);
+    }
+
+    Tally tally(Class<?> type) {
+        return tallies.getOrDefault(type, Tally.NONE);
+    }
+
+    private <S> PortableState<S> state(Class<S> type) {
+        return parts.states().find(type).orElseThrow();
+    }
+}

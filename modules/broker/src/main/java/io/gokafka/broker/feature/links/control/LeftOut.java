@@ -1,0 +1,35 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.PortableStates;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Says what a link does not copy by design. Pure. */
+final class LeftOut {
+    /** The text of the findings that name users. */
+    static final String PASSWORDS = "Passwords cannot be copied. Create these users here";
+
+    private LeftOut() {}
+
+    /** The notes among some findings, what the link's flags leave out, and what no feature exports. */
+    static List<String> sentences(LinkScope scope, Collection<Finding> findings, PortableStates states) {
+        List<String> all = new ArrayList<>(Findings.sentences(findings, finding -> !Findings.isLack(finding)));
+        if (findings.stream().noneMatch(finding -> finding.text().equals(PASSWORDS))) {
+            all.add("Passwords are not copied.");
+        }
+        if (scope.groups().isEmpty()) {
+            all.add("Groups and queues are not copied, because --groups is empty.");
+        }
+        if (!scope.copiesAcls()) {
+            all.add("ACLs are not copied without --acls.");
+        }
+        if (!scope.copiesQuotas()) {
+            all.add("Quotas are not copied without --quotas.");
+        }
+        all.addAll(states.leftBehind());
+        return all;
+    }
+}

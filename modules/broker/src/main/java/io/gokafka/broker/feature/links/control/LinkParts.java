@@ -1,0 +1,27 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.source.Source;
+import io.gokafka.broker.metadata.LinkSource;
+import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.transfer.PortableStates;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * What all links of a broker share.
+ *
+ * @param rounds counts the readings of sources
+ * @param nanos as {@link System#nanoTime}
+ * @param interval between two looks at a source's topics and state
+ */
+record LinkParts(
+        ClusterCalls cluster,
+        PortableStates states,
+        LeaderSurvey survey,
+        Function<LinkSource, Source> sources,
+        LongSupplier rounds,
+        LongSupplier nanos,
+        InstantSource clock,
+        Duration interval) {}

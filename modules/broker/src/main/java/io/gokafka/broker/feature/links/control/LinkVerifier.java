@@ -1,0 +1,156 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.VerifyLink;
+import io.gokafka.api.source.Outcome;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceAccess;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.source.SourceLogs;
+import io.gokafka.api.source.SourceTopics;
+import io.gokafka.broker.feature.contract.GroupConfigs;
+import io.gokafka.broker.feature.contract.GroupOffsets;
+import io.gokafka.broker.feature.contract.QueuePositions;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.metadata.CopyState;
+import io.gokafka.broker.transfer.AclRules;
+import io.gokafka.broker.transfer.Finding;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/** Compares everything but the records with a link's source; see {@link VerifyLink}. For one thread and one use. */
+final class LinkVerifier {
+    private final LinkParts parts;
+    private final LinkSet link;
+    private final Source source;
+    private final Predicate<String> wanted;
+    private final List<Finding> findings = new ArrayList<>();
+
+    LinkVerifier(LinkParts parts, LinkSet link, Source source, Predicate<String> wanted) {
+        this.parts = parts;
+        this.link = link;
+        this.source = source;
+        this.wanted = wanted;
+    }
+
+    VerifyLink.Result run(StateCopier state, SchemaCopier schemas) throws InterruptedException {
+        Set<String> gone = link.isPaused() ? compareTopics() : followTopics();
+        ClusterImage image = parts.cluster().image();
+        Map<ClusterImage.PartitionKey, CopyStatus> reports = parts.survey().ask();
+        List<Copy> copies = Copy.allOf(image, link.id(), reports).stream()
+                .filter(copy -> wanted.test(copy.name()) && copy.state() != CopyState.PROMOTED)
+                .filter(copy -> !gone.contains(copy.name()))
+                .toList();
+        List<Copy> promoted = Copy.promotedOf(image, link.id(), reports).stream()
+                .filter(copy -> wanted.test(copy.name()))
+                .toList();
+        List<VerifyLink.End> ends = ends(copies);
+        comparePromoted(promoted);
+        List<Copy> copying =
+                copies.stream().filter(copy -> copy.state().isCopying()).toList();
+        List<String> compared = copying.isEmpty() ? List.of() : compareState(copying, state, schemas);
+        return new VerifyLink.Result(
+                ends,
+                promoted.size(),
+                compared,
+                Findings.sentences(findings, Findings::isLack, 100),
+                LeftOut.sentences(link.scope(), findings, parts.states()));
+    }
+
+    /** Returns the topics that the source has deleted. */
+    private Set<String> followTopics() throws InterruptedException {
+        TopicFollower.Followed followed =
+                new TopicFollower(parts.cluster(), parts.clock()).follow(link, source, wanted);
+        followed.problems().forEach((topic, why) -> missing("Topic " + topic + " is not copied", why));
+        findings.addAll(followed.leftOut());
+        return followed.gone();
+    }
+
+    /** A paused link changes nothing. The ends show a topic that the source has deleted. */
+    private Set<String> compareTopics() {
+        ClusterImage image = parts.cluster().image();
+        Map<String, CopySet> known = new HashMap<>();
+        image.links().copiesOf(link.id()).forEach(copy -> known.put(copy.name(), copy));
+        Predicate<SourceTopics.Topic> matches = NamePatterns.topicsOf(link.scope());
+        for (SourceTopics.Topic topic : source.topics().list()) {
+            CopySet copy = known.get(topic.name());
+            boolean isLacking = copy == null
+                    ? matches.test(topic)
+                    : image.topic(copy.topic())
+                            .filter(here -> here.partitionCount() < topic.partitions())
+                            .isPresent();
+            if (isLacking && wanted.test(topic.name())) {
+                missing("The link is paused, and has not copied all partitions of", topic.name());
+            }
+        }
+        return Set.of();
+    }
+
+    private List<VerifyLink.End> ends(List<Copy> copies) {
+        List<VerifyLink.End> ends = new ArrayList<>();
+        new TreeMap<>(Copy.bounds(source, copies)).forEach((partition, bounds) -> {
+            try {
+                ends.add(new VerifyLink.End(
+                        partition.topic(), partition.partition(), bounds.value().end()));
+            } catch (SourceException e) {
+                missing("Topic " + partition.topic() + " cannot be compared", Refusals.text(e));
+            }
+        });
+        return ends;
+    }
+
+    private void comparePromoted(List<Copy> promoted) {
+        Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = Copy.bounds(source, promoted);
+        Map<UUID, PromotionRules.Lack> lacks = PromotionRules.lacks(promoted, bounds);
+        for (Copy copy : promoted) {
+            PromotionRules.Lack lack = lacks.get(copy.id());
+            if (lack != null) {
+                missing("Topic " + copy.name() + " is promoted", lack.text().replaceFirst("\\.$", ""));
+            }
+            // A topic that the source has deleted since has nothing more.
+            boolean isUnknown = !copy.isComplete()
+                    || copy.allPartitions()
+                            .map(bounds::get)
+                            .anyMatch(each -> each instanceof Outcome.Failed<SourceLogs.Bounds>(SourceException why)
+                                    && !(why instanceof SourceException.Refused refusal
+                                            && refusal.reason() == SourceException.Reason.MISSING));
+            if (isUnknown) {
+                missing("A leader here or at the source has not told the ends of the promoted topics", copy.name());
+            }
+        }
+    }
+
+    private List<String> compareState(List<Copy> copies, StateCopier state, SchemaCopier schemas)
+            throws InterruptedException {
+        copies.stream()
+                .filter(copy -> !copy.isComplete())
+                .forEach(
+                        copy -> missing("The groups are not compared in partitions without a leader, of", copy.name()));
+        ImportRound.Mode mode = link.isPaused() ? ImportRound.Mode.COMPARE : ImportRound.Mode.VERIFY;
+        ImportRound round = new ImportRound(parts, link, StateCopier.targets(source, copies), mode);
+        var _ = state.copy(round, source);
+        SchemaCopier.Copied registry = schemas.sync(link, mode);
+        findings.addAll(round.findings());
+        findings.addAll(registry.findings());
+        return List.of(
+                Refusals.plural(round.tally(GroupOffsets.class).parts(), "group"),
+                Refusals.plural(round.tally(QueuePositions.class).parts(), "queue"),
+                Refusals.plural(round.tally(GroupConfigs.class).entries(), "group setting"),
+                Refusals.plural(registry.versions(), "schema version"),
+                Refusals.plural(round.tally(AclRules.class).entries(), "ACL"),
+                Refusals.plural(round.tally(SourceAccess.Quotas.class).entries(), "quota"));
+    }
+
+    private void missing(String text, String item) {
+        findings.add(Finding.of(Finding.Kind.MISSING, text, item));
+    }
+}

@@ -1,0 +1,160 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SyncLinkSchemas;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.broker.feature.contract.RegistryContent;
+import io.gokafka.broker.feature.links.source.SourceExports;
+import io.gokafka.broker.feature.links.source.SourceWithRegistry;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.PortableState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies the schemas of one link's source. It has a connection of its own, so records that wait for a schema do not wait for the link's groups.
+ *
+ * <p>Threading: safe for use by several threads; one copies at a time.
+ */
+final class SchemaCopier implements AutoCloseable {
+    /** The mark of a link whose schemas had no clash at some time. An earlier version's link may have a clash from the start, and goes on. */
+    static final String GUARDED = "guarded";
+
+    /** The kind of that mark. */
+    static final String MARKS = "link";
+
+    /** A registry that shows no change is read again after so many times the duration of its last reading. */
+    private static final int REST = 20;
+
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
+
+    /** The {@code revision} is empty when no registry was read. */
+    record Copied(LinkSet link, Optional<String> revision, List<Finding> findings, int versions) {}
+
+    private final LinkParts parts;
+    private final SourceConnection source;
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private volatile @Nullable Copied last;
+    private long dueAt;
+
+    SchemaCopier(LinkParts parts) {
+        this.parts = parts;
+        this.source = new SourceConnection(parts.sources());
+    }
+
+    /** Reads a source's registry, and has it imported. The round gets the findings. Returns the revision that was read. */
+    static Optional<String> copy(ImportRound round, Source source, boolean hasLevel) throws InterruptedException {
+        if (!round.knows(RegistryContent.class)) {
+            return Optional.empty();
+        }
+        Optional<RegistryContent> content = Optional.empty();
+        if (round.scope().skipsSchemas()) {
+            round.add(Finding.of(Finding.Kind.NOTE, "Schemas are not copied, because of --no-schemas", ""));
+        } else {
+            content = source instanceof SourceWithRegistry named
+                    ? Optional.of(named.registry().read())
+                    : round.exported(source, RegistryContent.class, PortableState.WHOLE);
+            if (content.isEmpty()) {
+                round.add(Finding.of(
+                        Finding.Kind.NOTE,
+                        "Schemas are not copied. If the source has a schema registry, name it by --registry URL",
+                        ""));
+            }
+        }
+        boolean hasSchemas = content.filter(read -> !read.versions().isEmpty()).isPresent();
+        if (hasSchemas ? round.hasLevelFor("the schemas") : hasLevel) {
+            round.importPart(RegistryContent.class, PortableState.WHOLE, content.orElse(RegistryContent.UNKNOWN));
+        }
+        return content.map(RegistryContent::revision);
+    }
+
+    /** Copies the schemas. A regular round leaves a registry alone that shows no change, and was read a short time ago. */
+    Copied sync(LinkSet link, ImportRound.Mode mode) throws InterruptedException {
+        if (!lock.tryLock(LOCK_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the source's schemas are still being copied");
+        }
+        try {
+            Copied before = last;
+            boolean isRecent = before != null
+                    && mode == ImportRound.Mode.FOLLOW
+                    && before.link().equals(link)
+                    && parts.nanos().getAsLong() - dueAt < 0;
+            return before != null && isRecent && isUnchanged(before) ? before : read(link, mode);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isUnchanged(Copied before) throws InterruptedException {
+        try {
+            return before.findings().stream().noneMatch(finding -> finding.kind() == Finding.Kind.FAILED)
+                    && source.read(before.link(), open -> SourceExports.hasSchemasOf(open, before.revision()));
+        } catch (SourceException e) {
+            return false;
+        }
+    }
+
+    private Copied read(LinkSet link, ImportRound.Mode mode) throws InterruptedException {
+        long began = parts.nanos().getAsLong();
+        boolean hasLevel = parts.cluster().image().level().includes(FeatureLevel.STANDBY);
+        ImportRound round = new ImportRound(parts, link, Map.of(), mode);
+        List<String> revision = new ArrayList<>();
+        var _ = round.attempt(
+                "the schemas",
+                () -> source.read(link, open -> copy(round, open, hasLevel)).ifPresent(revision::add));
+        Copied copied = new Copied(
+                link,
+                revision.stream().findFirst(),
+                round.findings(),
+                round.tally(RegistryContent.class).entries());
+        if (mode != ImportRound.Mode.COMPARE) {
+            if (!revision.isEmpty() && copied.findings().stream().noneMatch(Findings::isLack)) {
+                LinkMarks.of(parts.cluster(), link.id(), MARKS).change(List.of(GUARDED), List.of());
+            }
+            long now = parts.nanos().getAsLong();
+            dueAt = now
+                    + Math.clamp(REST * (now - began), 0, Duration.ofMinutes(5).toNanos());
+            last = copied;
+        }
+        return copied;
+    }
+
+    /** See {@link SyncLinkSchemas}. */
+    String confirm(LinkSet link) throws InterruptedException {
+        Copied copied = sync(link, ImportRound.Mode.FOLLOW);
+        boolean isGuarded =
+                parts.cluster().image().links().marks(link.id(), MARKS).contains(GUARDED);
+        boolean isUnread = copied.revision().isEmpty();
+        List<String> why = Findings.sentences(
+                copied.findings(),
+                finding -> finding.kind() == Finding.Kind.FAILED
+                        || (isGuarded
+                                && (finding.kind() == Finding.Kind.OBSTACLE || (isUnread && Findings.isLack(finding)))),
+                1);
+        if (!why.isEmpty()) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, why.getFirst());
+        }
+        return copied.revision().orElse("");
+    }
+
+    /** The findings of the last copy. Does not wait. */
+    List<Finding> findings() {
+        Copied known = last;
+        return known == null ? List.of() : known.findings();
+    }
+
+    @Override
+    public void close() {
+        source.close();
+    }
+}

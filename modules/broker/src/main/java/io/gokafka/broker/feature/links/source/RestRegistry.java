@@ -1,0 +1,198 @@
+package io.gokafka.broker.feature.links.source;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.SourceContact;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.tls.KeyFile;
+import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.broker.feature.contract.RegistryContent;
+import io.gokafka.broker.registry.OtherRegistry;
+import io.gokafka.broker.registry.RegistryException;
+import io.gokafka.broker.registry.RegistryHttp;
+import io.gokafka.broker.registry.RegistryReader;
+import io.gokafka.broker.text.Printable;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The schema registry beside a link's source. The methods block, and throw {@link SourceException}.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+public final class RestRegistry implements AutoCloseable {
+    private static final String PASSWORD = "basic.auth.user.info";
+    private static final String TOKEN = "bearer.auth.token";
+    private static final String AUTHORITIES = "ssl.truststore.certificates";
+    private static final String CHAIN = "ssl.keystore.certificate.chain";
+    private static final String KEY = "ssl.keystore.key";
+    private static final List<String> ALLOWED = List.of("url", PASSWORD, TOKEN, AUTHORITIES, CHAIN, KEY);
+    private static final RegistryHttp.Flags FLAGS = new RegistryHttp.Flags("--registry", "--registry-config");
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** So many ids around the highest listed one are asked for: they may have been registered during the reading. */
+    private static final int NEAR = 8;
+
+    private final String url;
+    private final RegistryHttp.Login login;
+    private @Nullable RegistryHttp http;
+    private boolean isClosed;
+
+    private RestRegistry(String url, RegistryHttp.Login login) {
+        this.url = url;
+        this.login = login;
+    }
+
+    /** The registry that some settings name. Throws {@link ConfigException}, which quotes no secret. */
+    static Optional<RestRegistry> of(Map<String, String> prefixed) {
+        Map<String, String> settings = new TreeMap<>();
+        prefixed.forEach((name, value) -> settings.put(name.substring(SourceContact.REGISTRY_PREFIX.length()), value));
+        for (String name : settings.keySet()) {
+            if (!ALLOWED.contains(name)) {
+                throw new ConfigException("the registry's setting '" + Printable.text(name)
+                        + "' is not allowed; allowed are " + String.join(", ", ALLOWED));
+            }
+        }
+        String url = settings.getOrDefault("url", "");
+        if (url.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            var _ = RegistryHttp.address(url, FLAGS);
+        } catch (RegistryException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()));
+        }
+        return Optional.of(new RestRegistry(url, new RegistryHttp.Login(tls(settings), authorization(settings))));
+    }
+
+    private static Optional<SSLContext> tls(Map<String, String> settings) {
+        if (settings.containsKey(CHAIN) != settings.containsKey(KEY)) {
+            throw new ConfigException("the registry's settings need both " + CHAIN + " and " + KEY + ", or neither");
+        }
+        Function<String, Optional<KeyFile>> pem =
+                name -> Optional.ofNullable(settings.get(name)).map(text -> KeyFile.ofText(name, text, ""));
+        return settings.containsKey(CHAIN) || settings.containsKey(AUTHORITIES)
+                ? Optional.of(TlsContexts.of(
+                        pem.apply(CHAIN)
+                                .map(chain -> chain.identity(pem.apply(KEY).orElseThrow())),
+                        TlsContexts.trust(pem.apply(AUTHORITIES)
+                                .map(KeyFile::certificates)
+                                .orElse(List.of()))))
+                : Optional.empty();
+    }
+
+    private static Optional<Supplier<String>> authorization(Map<String, String> settings) {
+        Optional<String> header = Optional.ofNullable(settings.get(PASSWORD))
+                .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
+                .or(() -> Optional.ofNullable(settings.get(TOKEN)).map(token -> "Bearer " + token));
+        if (header.filter(value -> !value.matches("[ -~]*")).isPresent()) {
+            throw new ConfigException("the registry's " + TOKEN + " may have only printable ASCII characters");
+        }
+        return header.map(value -> () -> value);
+    }
+
+    /** Fails unless the registry answers, and takes the login. */
+    public void check() {
+        var _ = ask(open -> {
+            open.check();
+            return true;
+        });
+    }
+
+    /** All that the registry has. The revision is an id up to which the reading has all schemas that it was given. */
+    public RegistryContent read() {
+        return ask(open -> {
+            OtherRegistry read = read(open);
+            Set<Integer> ids = ids(read);
+            int revision = ids.stream().mapToInt(id -> id).max().orElse(0);
+            List<Integer> unlisted = new ArrayList<>();
+            for (int id = Math.max(1, revision - NEAR);
+                    id > 0 && id <= revision + 1L && unlisted.size() < 100 * NEAR;
+                    id++) {
+                if (!ids.contains(id) && has(open, id)) {
+                    unlisted.add(id);
+                    revision = Math.max(revision, id);
+                }
+            }
+            if (!unlisted.isEmpty()) {
+                read = read(open);
+                unlisted.removeAll(ids(read));
+            }
+            return new RegistryContent(
+                    Integer.toString(revision),
+                    ids(read).stream().reduce(revision, Math::max),
+                    read.versions().stream().map(OtherRegistry.Version::entry).toList(),
+                    read.settings(),
+                    read.unread().size() + unlisted.size(),
+                    false,
+                    read.notes());
+        });
+    }
+
+    private static OtherRegistry read(RegistryHttp open) {
+        return new RegistryReader(open, RegistryContent.maxCharacters()).read();
+    }
+
+    private static Set<Integer> ids(OtherRegistry read) {
+        return read.versions().stream().map(OtherRegistry.Version::id).collect(Collectors.toSet());
+    }
+
+    /** Registries count their ids. An id out of that order is found by the next whole reading. */
+    boolean hasNoIdAfter(String revision) {
+        return revision.matches("\\d{1,9}") && !ask(open -> has(open, Integer.parseInt(revision) + 1));
+    }
+
+    /** Some registries refuse an unknown id, because no subject of that id is allowed. */
+    private static boolean has(RegistryHttp open, int id) {
+        try {
+            return open.hasId(id);
+        } catch (RegistryException e) {
+            if (e.kind() != RegistryException.Kind.REFUSED) {
+                throw e;
+            }
+            open.check();
+            return false;
+        }
+    }
+
+    private <T> T ask(Function<RegistryHttp, T> question) {
+        try {
+            return question.apply(connect());
+        } catch (RegistryException e) {
+            String why = String.valueOf(e.getMessage());
+            throw e.kind() == RegistryException.Kind.REFUSED
+                    ? new SourceException.Refused(SourceException.Reason.RIGHTS, why)
+                    : new SourceException.NoAnswer(why);
+        }
+    }
+
+    /** An HTTP client has threads, and most users of a source never ask its registry. */
+    private synchronized RegistryHttp connect() {
+        if (isClosed) {
+            throw new SourceException.NoAnswer("the connection to the registry was closed on this side");
+        }
+        if (http == null) {
+            http = new RegistryHttp(url, login, TIMEOUT, FLAGS);
+        }
+        return http;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (http != null) {
+            http.close();
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.gokafka.broker.feature.links.source;
+
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.broker.feature.contract.RegistryContent;
+import io.gokafka.broker.transfer.PortableState;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** Reads what a source that is a gokafka exports. The methods block, and throw {@link SourceException}. */
+public final class SourceExports {
+    private SourceExports() {}
+
+    /** A part of a feature's state; empty from a source that exports no such state. */
+    public static <S> Optional<S> read(Source source, PortableState<S> state, String part) throws InterruptedException {
+        Optional<byte[]> first = source.export(state.kind(), part);
+        if (first.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(state.read(
+                    part,
+                    name -> name.equals(part)
+                            ? first.get()
+                            : source.export(state.kind(), name)
+                                    .orElseThrow(() -> new SourceException.NoAnswer(
+                                            "the source's brokers have several versions"))));
+        } catch (SourceException | RequestException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new SourceException.Refused(
+                    SourceException.Reason.UNSUPPORTED,
+                    "the source's " + state.kind() + " cannot be read (" + e + "): upgrade this cluster");
+        }
+    }
+
+    /** Whether the source has a schema registry that a link can read. */
+    public static boolean hasRegistry(Source source) {
+        return source instanceof SourceWithRegistry || revision(source).isPresent();
+    }
+
+    /**
+     * Whether the source's registry has no schema that a reading lacks. One small request.
+     *
+     * @param revision that of the reading; empty when no registry was read
+     */
+    public static boolean hasSchemasOf(Source source, Optional<String> revision) {
+        return source instanceof SourceWithRegistry named
+                ? revision.filter(named.registry()::hasNoIdAfter).isPresent()
+                : revision(source).equals(revision);
+    }
+
+    private static Optional<String> revision(Source source) {
+        return source.export(RegistryContent.KIND, RegistryContent.REVISION)
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+}

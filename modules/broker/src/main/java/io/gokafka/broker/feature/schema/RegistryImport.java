@@ -1,0 +1,353 @@
+package io.gokafka.broker.feature.schema;
+
+import io.gokafka.api.request.CompatibilityLevel;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListSchemas.Entry;
+import io.gokafka.api.request.ListSchemas.Position;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaMode;
+import io.gokafka.api.request.SchemaSettings;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.feature.contract.RegistryContent;
+import io.gokafka.broker.feature.schema.decision.Subjects;
+import io.gokafka.broker.registry.ReferenceOrder;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.ImportReport;
+import io.gokafka.broker.transfer.ImportTerms;
+import io.gokafka.broker.transfer.MarkedChanges;
+import io.gokafka.broker.transfer.Marks;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Makes this registry follow another one. It looks for clashes first, and imports nothing while there is one. It never changes what an id means.
+ * For one thread and one use.
+ */
+final class RegistryImport {
+    private static final String CLASH =
+            "Schemas clash. Delete these versions here permanently, or copy without schemas by --no-schemas";
+
+    /** Has the registry's leader make a step. Throws {@link RequestException}. */
+    interface Leader {
+        void make(RegistryChange change) throws InterruptedException;
+    }
+
+    private final RegistryContent there;
+    private final RegistryContent here;
+    private final ImportTerms terms;
+    private final Leader leader;
+    private final Set<String> equal;
+    private final List<Entry> wanted;
+    private final Map<Position, Entry> thereByName = new HashMap<>();
+    private final Map<Position, Entry> hereByName = new HashMap<>();
+    private final Map<Integer, Entry> hereById = new HashMap<>();
+    private final List<Finding> findings = new ArrayList<>();
+
+    /** {@code equal} remembers the versions that were found equal; see {@link #digest}. */
+    RegistryImport(RegistryContent there, RegistryContent here, ImportTerms terms, Leader leader, Set<String> equal) {
+        this.there = there;
+        this.here = here;
+        this.terms = terms;
+        this.leader = leader;
+        this.equal = equal;
+        this.wanted = ReferenceOrder.of(there.versions(), entry -> entry);
+        wanted.forEach(entry -> thereByName.put(entry.position(), entry));
+        for (Entry entry : here.versions()) {
+            hereByName.put(entry.position(), entry);
+            hereById.put(entry.version().id(), entry);
+        }
+    }
+
+    ImportReport run() throws InterruptedException {
+        noteWhatIsLeftOut();
+        List<Entry> replaced = replaced();
+        for (Entry entry : wanted) {
+            findClash(entry);
+        }
+        if (findings.stream().noneMatch(finding -> finding.kind() == Finding.Kind.OBSTACLE)) {
+            for (Entry entry : replaced.reversed()) {
+                if (make(new RegistryChange.Delete(entry, true), entry, Finding.Kind.OBSTACLE)) {
+                    hereByName.remove(entry.position());
+                    terms.marks().change(List.of(), terms.isDryRun() ? List.of() : List.of(mark(entry)));
+                }
+            }
+            addVersions();
+            deleteSoftly();
+            copySettings();
+        }
+        return new ImportReport(wanted.size(), findings);
+    }
+
+    private void noteWhatIsLeftOut() {
+        there.notes().forEach(note -> add(Finding.Kind.NOTE, note.replaceFirst("\\.$", ""), ""));
+        if (there.unread() > 0) {
+            add(
+                    Finding.Kind.MISSING,
+                    "The source does not give all of its schemas. Let the link's user read all subjects, or copy"
+                            + " without schemas by --no-schemas",
+                    "");
+        }
+        Set<Integer> ids = wanted.stream().map(entry -> entry.version().id()).collect(Collectors.toSet());
+        here.versions().stream()
+                .filter(entry -> !ids.isEmpty() && entry.version().id() < (long) there.lastId() + IdGap.DISTANCE)
+                .filter(entry -> !ids.contains(entry.version().id()) && !isCopied(entry))
+                .forEach(entry -> add(
+                        Finding.Kind.NOTE,
+                        "These versions have ids that the source's registry may have given, or may give, to other schemas",
+                        name(entry)));
+    }
+
+    /** The copied versions whose numbers the source has given to other schemas after a permanent deletion, and their copied referrers. */
+    private List<Entry> replaced() {
+        Set<Position> names = new HashSet<>();
+        List<Entry> replaced = new ArrayList<>();
+        for (Entry entry : ReferenceOrder.of(here.versions(), each -> each)) {
+            Entry other = thereByName.get(entry.position());
+            boolean isReplaced = other == null
+                    ? references(entry).anyMatch(names::contains)
+                    : other.version().id() != entry.version().id();
+            if (isReplaced && isCopied(entry)) {
+                names.add(entry.position());
+                replaced.add(entry);
+            }
+        }
+        return replaced;
+    }
+
+    private void findClash(Entry entry) throws InterruptedException {
+        int id = entry.version().id();
+        Entry sameName = hereByName.get(entry.position());
+        Entry sameId = hereById.get(id);
+        if (sameName != null && sameName.version().id() != id) {
+            if (!isCopied(sameName)) {
+                add(Finding.Kind.OBSTACLE, CLASH, name(sameName) + " has the id " + id + " at the source");
+            }
+            // Any other clash of this id is refused when the version is added.
+        } else if (sameId != null && !references(entry).allMatch(this::isHere)) {
+            noteIdClash(entry, sameId);
+        } else if (id <= here.lastId()
+                && !isKnownEqual(entry)
+                && references(entry).allMatch(this::isHere)) {
+            try {
+                leader.make(new RegistryChange.Add(entry, true));
+            } catch (RequestException e) {
+                requireRefusal(e);
+                if (sameId != null) {
+                    noteIdClash(entry, sameId);
+                } else if (e.code() == ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED) {
+                    refused(Finding.Kind.OBSTACLE, entry, e);
+                }
+            }
+        }
+    }
+
+    /** A deleted id keeps its meaning, so deleting does not help here. */
+    private void noteIdClash(Entry entry, Entry sameId) {
+        add(
+                Finding.Kind.OBSTACLE,
+                "Schema ids clash, and an id never changes its meaning. Link to a cluster whose registry lacks these"
+                        + " ids, or copy without schemas by --no-schemas",
+                "id " + entry.version().id() + " is " + label(entry) + " at the source, and " + label(sameId)
+                        + " here");
+    }
+
+    private void addVersions() throws InterruptedException {
+        if (!terms.isDryRun()) {
+            terms.marks()
+                    .change(
+                            wanted.stream()
+                                    .filter(entry -> !isHere(entry.position()))
+                                    .map(RegistryImport::mark)
+                                    .toList(),
+                            List.of());
+        }
+        for (Entry entry : wanted) {
+            boolean isPresent = isHere(entry.position());
+            if (isPresent && (isKnownEqual(entry) || terms.isDryRun())) {
+                continue;
+            }
+            // A version of this name with another id would be another schema than the source means.
+            if (!references(entry).allMatch(this::isHere)) {
+                add(Finding.Kind.MISSING, "Schemas are not copied, because their references are not", name(entry));
+            } else if (make(new RegistryChange.Add(entry, false), entry, Finding.Kind.OBSTACLE)) {
+                hereByName.putIfAbsent(entry.position(), live(entry));
+                if (isPresent) {
+                    equal.add(digest(entry));
+                }
+            }
+        }
+    }
+
+    /** A version that the source has deleted stays readable by its id, because copied records may use that id. */
+    private void deleteSoftly() throws InterruptedException {
+        List<Entry> all = hereByName.values().stream()
+                .sorted(Comparator.comparingInt(entry -> entry.version().version()))
+                .toList();
+        for (Entry entry : ReferenceOrder.of(all, each -> each).reversed()) {
+            Entry other = thereByName.get(entry.position());
+            boolean isDeleted =
+                    other == null ? there.isComplete() : other.version().deleted();
+            if (isDeleted && !entry.version().deleted() && isCopied(entry)) {
+                var _ = make(new RegistryChange.Delete(entry, false), entry, Finding.Kind.NOTE);
+            } else if (other != null && !isDeleted && entry.version().deleted()) {
+                add(Finding.Kind.NOTE, "These versions are softly deleted only here", name(entry));
+            }
+        }
+    }
+
+    private void copySettings() throws InterruptedException {
+        Map<String, SchemaSettings> own = followed(here.settings());
+        Map<String, SchemaSettings> wantedSettings = followed(there.settings());
+        // The settings of a subject that the source has not listed are unknown.
+        Set<String> told =
+                wanted.stream().map(entry -> entry.version().subject()).collect(Collectors.toSet());
+        own.keySet()
+                .removeIf(subject -> !there.isComplete()
+                        && !told.contains(subject)
+                        && !there.settings().containsKey(subject));
+        MarkedChanges<String, SchemaSettings> changes = MarkedChanges.of(
+                wantedSettings,
+                own,
+                terms.marks().all(),
+                (subject, settings) -> Marks.of(RegistryCodec.write(new ByteWriter().text(subject), settings)));
+        changes.kept()
+                .forEach(subject ->
+                        add(Finding.Kind.NOTE, "Settings of schemas that were made here stay", Subjects.text(subject)));
+        if (terms.isDryRun()) {
+            changes.changed()
+                    .forEach(
+                            subject -> add(Finding.Kind.DIFFERS, "Settings of schemas differ", Subjects.text(subject)));
+            return;
+        }
+        changes.apply(terms.marks(), () -> {
+            for (String subject : changes.changed().toList()) {
+                leader.make(new RegistryChange.Configure(
+                        subject, changes.put().getOrDefault(subject, SchemaSettings.NONE)));
+            }
+        });
+    }
+
+    /** A source is often made read-only for a move, and tells its defaults as settings. Neither is copied, and nor is the mode of an import. */
+    private static Map<String, SchemaSettings> followed(Map<String, SchemaSettings> all) {
+        Map<String, SchemaSettings> followed = new TreeMap<>();
+        all.forEach((subject, set) -> followed.put(
+                subject,
+                subject.equals(SchemaSettings.REGISTRY)
+                        ? new SchemaSettings(
+                                set.compatibility().filter(level -> level != CompatibilityLevel.BACKWARD),
+                                set.normalize().filter(Boolean::booleanValue),
+                                Optional.empty())
+                        : new SchemaSettings(
+                                set.compatibility(),
+                                set.normalize(),
+                                set.mode().filter(mode -> mode != SchemaMode.IMPORT))));
+        followed.values().removeIf(SchemaSettings.NONE::equals);
+        return followed;
+    }
+
+    /** Makes a step, or notes it in a dry run. False when the registry has refused. */
+    private boolean make(RegistryChange change, Entry entry, Finding.Kind whenNotPermitted)
+            throws InterruptedException {
+        if (terms.isDryRun()) {
+            if (whenNotPermitted != Finding.Kind.NOTE) {
+                add(Finding.Kind.DIFFERS, "Schemas differ", name(entry));
+            }
+            return true;
+        }
+        try {
+            leader.make(change);
+            return true;
+        } catch (RequestException e) {
+            requireRefusal(e);
+            // A schema that this registry cannot take leaves its id unused, so no record is misread.
+            boolean isInvalid =
+                    e.code() != ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED && e.code() != ErrorCode.SCHEMA_REFERENCED;
+            refused(isInvalid ? Finding.Kind.MISSING : whenNotPermitted, entry, e);
+            return false;
+        }
+    }
+
+    private static void requireRefusal(RequestException e) {
+        switch (e.code()) {
+            case INVALID_REQUEST, INVALID_SUBJECT, INVALID_SCHEMA, SCHEMA_CHANGE_NOT_PERMITTED, SCHEMA_REFERENCED -> {}
+            default -> throw e;
+        }
+    }
+
+    private void refused(Finding.Kind kind, Entry entry, RequestException why) {
+        add(
+                kind,
+                "This registry refuses to follow the source's",
+                name(entry) + ": " + why.failure().message());
+    }
+
+    private void add(Finding.Kind kind, String text, String item) {
+        findings.add(Finding.of(kind, text, item));
+    }
+
+    /** Whether a version has the source's id here. */
+    private boolean isHere(Position name) {
+        Entry own = hereByName.get(name);
+        Entry other = thereByName.get(name);
+        return own != null
+                && other != null
+                && own.version().id() == other.version().id();
+    }
+
+    private boolean isKnownEqual(Entry entry) {
+        Entry own = hereById.get(entry.version().id());
+        return own != null
+                && ((own.schema().equals(entry.schema())
+                                && (entry.version().guid().isEmpty()
+                                        || entry.version()
+                                                .guid()
+                                                .equals(own.version().guid())))
+                        || equal.contains(digest(entry)));
+    }
+
+    private boolean isCopied(Entry entry) {
+        return terms.marks().all().contains(mark(entry));
+    }
+
+    private static Stream<Position> references(Entry entry) {
+        return entry.schema().references().stream().map(each -> new Position(each.subject(), each.version()));
+    }
+
+    private static Entry live(Entry entry) {
+        SchemaVersion v = entry.version();
+        return new Entry(
+                new SchemaVersion(v.subject(), v.version(), v.id(), v.type(), false, v.registeredAt(), v.guid()),
+                entry.schema());
+    }
+
+    private static String mark(Entry entry) {
+        SchemaVersion version = entry.version();
+        return Marks.of(new ByteWriter()
+                .text(version.subject())
+                .number(version.version())
+                .number(version.id()));
+    }
+
+    /** Stands for a version with its text. */
+    private static String digest(Entry entry) {
+        return Marks.of(RegistryCodec.write(new ByteWriter(), entry));
+    }
+
+    private static String label(Entry entry) {
+        return entry.version().subject() + "@" + entry.version().version();
+    }
+
+    private static String name(Entry entry) {
+        return label(entry) + " (id " + entry.version().id() + ")";
+    }
+}

@@ -1,0 +1,71 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Range;
+import io.gokafka.api.request.ShareState.Stage;
+import io.gokafka.broker.feature.contract.QueuePositions.Position;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** How a queue's position follows the position in another cluster. Pure. */
+final class QueueImport {
+    /** The term of an imported state. A leader that opens the state for a worker raises the term, and a reset sets it to 0. */
+    static final long IMPORTED_TERM = -1;
+
+    private QueueImport() {}
+
+    /**
+     * A position for a copy that ends at an offset. A job that waits for its dead letter is delivered once more, because a copy's dead-letter
+     * topic takes no letters.
+     */
+    static Position within(Position there, long end) {
+        List<Range> ranges = there.unfinished().stream()
+                .filter(range -> range.firstOffset() < end)
+                .map(range -> new Range(
+                        range.firstOffset(),
+                        Math.min(range.lastOffset(), end - 1),
+                        Stage.AVAILABLE,
+                        range.deliveryCount(),
+                        range.dueTime()))
+                .toList();
+        // As the coordinator stores them: neighbours in the same state are one range.
+        ShareState.Key any = new ShareState.Key("", new UUID(0, 0), 0);
+        ShareState state = new ShareState(any, 0, 0, Math.min(there.end(), end), ranges, 0, 0);
+        return positionOf(new StoredShare(state, new StoredShare.Origin(0, 0)).toState());
+    }
+
+    static Position positionOf(ShareState state) {
+        return new Position(state.endOffset(), state.ranges());
+    }
+
+    /**
+     * Whether an import changes a state. An imported state follows in all ways. A state that workers or an operator have changed here only goes
+     * forward.
+     *
+     * @param wanted empty when the other cluster has no position
+     */
+    static boolean changes(Optional<Position> wanted, Optional<ShareState> present) {
+        if (present.isEmpty()) {
+            return wanted.isPresent();
+        }
+        ShareState here = present.get();
+        if (here.term() == IMPORTED_TERM) {
+            return !wanted.equals(Optional.of(positionOf(here)));
+        }
+        return wanted.filter(there -> there.start() > here.startOffset() || there.start() >= here.endOffset())
+                .isPresent();
+    }
+
+    /** The state of a {@link ShareRecord.Imported}. */
+    static ShareState state(ShareState.Key key, Optional<Position> wanted, Optional<ShareState> present) {
+        return new ShareState(
+                key,
+                present.map(ShareState::epoch).orElse(0L),
+                present.map(ShareState::term).orElse(0L),
+                wanted.map(Position::end).orElse(-1L),
+                wanted.map(Position::unfinished).orElse(List.of()),
+                0,
+                0);
+    }
+}

@@ -1,0 +1,78 @@
+package io.gokafka.broker.transfer;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * How some entries here follow those of another cluster. An entry belongs to the importer while the importer has a mark of its key and value. So
+ * an entry that an operator has added or changed stays. Immutable.
+ *
+ * @param <K> an entry's key
+ * @param <V> an entry's value
+ * @param put the entries to add or change
+ * @param removed the keys to remove
+ * @param kept the keys that have a value of this cluster's own, and another value there
+ * @param newMarks to add before the changes
+ * @param oldMarks to remove after the changes
+ */
+public record MarkedChanges<K, V>(
+        Map<K, V> put, List<K> removed, List<K> kept, List<String> newMarks, List<String> oldMarks) {
+    /** Makes changes. */
+    public interface Writer {
+        /** Returns when the changes are durable. */
+        void write() throws InterruptedException;
+    }
+
+    /** Compares the entries. Pure. The changes keep the order of {@code there}. */
+    public static <K, V> MarkedChanges<K, V> of(
+            Map<K, V> there, Map<K, V> here, Set<String> marks, BiFunction<K, V, String> markOf) {
+        MarkedChanges<K, V> changes = new MarkedChanges<>(
+                new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Set<K> keys = new LinkedHashSet<>(there.keySet());
+        keys.addAll(here.keySet());
+        for (K key : keys) {
+            V wanted = there.get(key);
+            V present = here.get(key);
+            if (Objects.equals(wanted, present)) {
+                continue;
+            }
+            if (present != null && !marks.contains(markOf.apply(key, present))) {
+                if (wanted != null) {
+                    changes.kept.add(key);
+                }
+                continue;
+            }
+            if (present != null) {
+                changes.oldMarks.add(markOf.apply(key, present));
+            }
+            if (wanted == null) {
+                changes.removed.add(key);
+            } else {
+                changes.put.put(key, wanted);
+                changes.newMarks.add(markOf.apply(key, wanted));
+            }
+        }
+        return changes;
+    }
+
+    /** The keys that change. */
+    public Stream<K> changed() {
+        return Stream.concat(put.keySet().stream(), removed.stream());
+    }
+
+    /** Has the changes written between the changes of the marks, if there are any. */
+    public void apply(Marks marks, Writer writer) throws InterruptedException {
+        if (!put.isEmpty() || !removed.isEmpty()) {
+            marks.change(newMarks, List.of());
+            writer.write();
+            marks.change(List.of(), oldMarks);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.gokafka.broker.transfer;
+
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.codec.ByteWriter;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Set;
+
+/** Remembers durably which entries an importer has stored, so that the importer can tell those from an operator's. Safe for use by several threads. */
+public interface Marks {
+    /** Remembers nothing. An import then deletes nothing. */
+    Marks NONE = new Marks() {
+        @Override
+        public Set<String> all() {
+            return Set.of();
+        }
+
+        @Override
+        public void change(Collection<String> added, Collection<String> removed) {}
+    };
+
+    /** The marks now. Cheap. */
+    Set<String> all();
+
+    /** Adds and removes marks. Add a mark before its entry, and remove the mark after its entry. Throws {@link RequestException}. */
+    void change(Collection<String> added, Collection<String> removed) throws InterruptedException;
+
+    /** A short mark for an entry. Marks are stored, so the same fields must give the same mark in all versions. */
+    static String of(ByteWriter fields) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(fields.toBytes());
+            return Base64.getEncoder().encodeToString(Arrays.copyOf(digest, 15));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

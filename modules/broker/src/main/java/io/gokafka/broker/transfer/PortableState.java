@@ -1,0 +1,48 @@
+package io.gokafka.broker.transfer;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExportState;
+import io.gokafka.api.request.ImportState;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+
+/**
+ * One kind of a feature's state that can go to another cluster. The state has parts, such as one for each group.
+ *
+ * <p><b>Lifecycle.</b> A feature adds this object while the feature is installed. <b>Durability and failure.</b> An import is durable when it
+ * returns, and can be repeated. The methods throw {@link RequestException}; an import may then have stored some of the part. <b>Threading.</b>
+ * Safe for use by several threads; the methods block. <b>What the caller may assume.</b> An export is confirmed state, and creates nothing. An
+ * import changes or deletes only what an import has stored, or moves a position forward.
+ *
+ * @param <S> a part, as a value. The caller may also make such a value of what another product tells
+ */
+public interface PortableState<S> {
+    /** The name of a state's only or first part. */
+    String WHOLE = "";
+
+    /** Gives the parts that another cluster has exported. */
+    interface Exported {
+        /** What {@link PortableState#export} has returned for a part. */
+        byte[] part(String name) throws InterruptedException;
+    }
+
+    /** The name in {@link ExportState}. It never changes. */
+    String kind();
+
+    /** The class of the values. */
+    Class<S> type();
+
+    /** A part as bytes, as far as the reader has the rights. Later versions must go on reading these bytes. For any broker. */
+    byte[] export(String part, RequestContext reader) throws InterruptedException;
+
+    /** Makes a value of exported bytes. Throws a {@link RuntimeException} when the bytes are malformed. */
+    S read(String part, Exported exported) throws InterruptedException;
+
+    /** Makes this cluster's part follow another cluster's, and says what stays different. For the metadata's leader. */
+    ImportReport importFrom(String part, S state, ImportTerms terms) throws InterruptedException;
+
+    /** Stores what {@link #importFrom} has sent to the broker that owns the part. State in the metadata needs no such step. */
+    default void store(ImportState request, RequestContext sender) throws InterruptedException {
+        throw new RequestException(ErrorCode.INVALID_REQUEST, "only the metadata's leader imports " + kind());
+    }
+}

@@ -1,0 +1,93 @@
+package io.gokafka.broker.transfer;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExportState;
+import io.gokafka.api.request.ImportState;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.text.Printable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The portable state of one broker's kernel and features. Answers {@link ExportState} and {@link ImportState}.
+ *
+ * <p>Threading: the thread that starts the broker adds; afterwards safe for use by several threads.
+ */
+public final class PortableStates {
+    private static final String SETTINGS_STAY =
+            "The settings of brokers are not copied. Each copy gets the source's defaults as its own settings.";
+
+    private final Map<String, PortableState<?>> byKind = new LinkedHashMap<>();
+    private final List<String> leftBehind = new ArrayList<>(List.of(SETTINGS_STAY));
+    private final ImportGate gate;
+
+    /** Has the kernel's state, and adds the handlers of the requests. */
+    public PortableStates(KernelServices kernel) {
+        ClusterMetadata metadata = kernel.metadata();
+        gate = new ImportGate(metadata::image, () -> metadata.replica().role().term());
+        add(new AclState(new ClusterCalls(kernel)));
+        add(new QuotaState(new ClusterCalls(kernel)));
+        kernel.router()
+                .addBlocking(
+                        ExportState.class,
+                        (request, reader) ->
+                                new ExportState.Result(named(request.kind()).export(request.part(), reader)));
+        kernel.router().addBlocking(ImportState.class, (request, sender) -> {
+            metadata.image().level().require(FeatureLevel.STANDBY, "imports of state");
+            named(request.kind()).store(request, sender);
+            return new ImportState.Result();
+        });
+    }
+
+    /** Adds a feature's state. Throws {@link IllegalStateException} when the kind is there already. */
+    public void add(PortableState<?> state) {
+        if (byKind.putIfAbsent(state.kind(), state) != null) {
+            throw new IllegalStateException("two features have the state " + state.kind());
+        }
+    }
+
+    /** Notes what a feature has said about its state. */
+    public void declare(FeatureState state) {
+        leftBehind.addAll(state.leftBehind());
+    }
+
+    /** The state with values of a class; empty when the broker runs without that feature. */
+    @SuppressWarnings("unchecked") // a state names the class of its values
+    public <S> Optional<PortableState<S>> find(Class<S> type) {
+        return byKind.values().stream()
+                .filter(state -> state.type().equals(type))
+                .map(state -> (PortableState<S>) state)
+                .findFirst();
+    }
+
+    /** All kinds of state. */
+    public List<PortableState<?>> all() {
+        return List.copyOf(byKind.values());
+    }
+
+    /** What never travels, in sentences for the user. */
+    public List<String> leftBehind() {
+        return List.copyOf(leftBehind);
+    }
+
+    /** Orders the imports of positions on this broker. */
+    public ImportGate gate() {
+        return gate;
+    }
+
+    private PortableState<?> named(String kind) {
+        PortableState<?> state = byKind.get(kind);
+        if (state == null) {
+            throw new RequestException(
+                    ErrorCode.UNSUPPORTED,
+                    "there is no state of the kind '" + Printable.text(kind) + "'; there are " + byKind.keySet());
+        }
+        return state;
+    }
+}
