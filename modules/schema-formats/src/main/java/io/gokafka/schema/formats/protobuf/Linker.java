@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  */
 final class Linker {
     /** A position in the text that {@link Options} has made, which would mislead the user. */
-    private static final Pattern POSITION = Pattern.compile("\\d+:\\d+:\\s*");
+    private static final Pattern POSITION = Pattern.compile("-?\\d+:-?\\d+:\\s*");
 
     private final ParsedFile parsed;
     private final Options options;

@@ -141,7 +141,9 @@ final class OptionParser {
         switch (text) {
             case "<" -> tokens.spelling.replace(token, "{");
             case ">" -> tokens.spelling.replace(token, "}");
-            case "-" -> tokens.spelling.replace(token.end(), tokens.peek().start(), "");
+            case "-" ->
+                tokens.spelling.replace(
+                        /* start= */ token.end(), /* end= */ tokens.peek().start(), "");
             case "[" -> {
                 boolean isList = tokens.at("{") || tokens.at("<") || tokens.at("]");
                 if (isList && !before.isEmpty() && !before.getLast().equals(":")) {
