@@ -36,7 +36,9 @@ final class FailoverGuideIT {
                         primary.brokers(),
                         Map.of(
                                 "kafka1:9092", apache.clients().bootstrap(),
-                                "kafka.properties", Files.createFile(folder.resolve("kafka.properties")).toString(),
+                                "kafka.properties",
+                                        Files.createFile(folder.resolve("kafka.properties"))
+                                                .toString(),
                                 "http://registry1:8081", url(registry),
                                 "primary1:9092", primary.brokers().bootstrap(),
                                 "primary1:29092", primary.kafka().bootstrap(),
@@ -82,7 +84,7 @@ final class FailoverGuideIT {
 
     private void keepStandby(GuideCommands guide, RegistryCluster primary) throws Exception {
         primary.ok("queues", "create", Shop.MAILER, "--topic", Shop.MAILS, "--attempts", "10", "--pause", "1s");
-        primary.createTopic(REMINDERS, Map.of("delivery.delay.ms", "3600000"));
+        primary.createTopic(REMINDERS, Map.of("delivery.delay.ms", "3600000", "message.timestamp.type", "LogAppendTime"));
         guide.run("links create");
         shop.order(primary.kafka(), url(primary));
         shop.bill(primary.kafka(), 1);
@@ -96,7 +98,8 @@ final class FailoverGuideIT {
     /** The primary takes a record and a schema that the standby never gets. */
     private void failOver(GuideCommands guide, RegistryCluster primary, RegistryCluster standby) throws Exception {
         standby.ok("links", "pause", "main");
-        Shop.register(url(primary), Shop.RECEIPTS, "PROTOBUF", "syntax = \"proto3\"; message Receipt { bool lost = 15; }");
+        Shop.register(
+                url(primary), Shop.RECEIPTS, "PROTOBUF", "syntax = \"proto3\"; message Receipt { bool lost = 15; }");
         Shop.send(primary.kafka(), Shop.MAILS, "never copied");
         primary.brokers().nodes().forEach(BrokerNode::kill);
         standby.ok("links", "resume", "main");
@@ -121,8 +124,8 @@ final class FailoverGuideIT {
         }
         String create = guide.next("links create");
         assertSays(1, "receipts-value@4", guide.execute(create));
-        primary.ok("schemas", "delete", "receipts-value@4");
-        primary.ok("schemas", "delete", "receipts-value@4", "--permanent");
+        primary.ok("schemas", "delete", "receipts-value", "--version", "4");
+        primary.ok("schemas", "delete", "receipts-value", "--version", "4", "--permanent");
         assertSays(0, "back", guide.execute(create));
         guide.run("links verify");
         shop.order(standby.kafka(), url(standby));
@@ -138,7 +141,9 @@ final class FailoverGuideIT {
 
         assertDecodes(primary);
         assertEquals(IntStream.rangeClosed(1, shop.orders.size()).boxed().toList(), shop.billed);
-        assertEquals(shop.mails.stream().sorted().toList(), shop.finished.stream().sorted().toList());
+        assertEquals(
+                shop.mails.stream().sorted().toList(),
+                shop.finished.stream().sorted().toList());
         awaitLetters(primary, "bad one", "bad two", "bad three");
         assertEquals(List.of(), values(primary, REMINDERS));
         primary.ok("topics", "alter", REMINDERS, "--config", "delivery.delay.ms=1");

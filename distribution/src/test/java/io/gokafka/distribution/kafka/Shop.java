@@ -47,11 +47,7 @@ final class Shop {
     void order(Kafka kafka, String registry) throws Exception {
         generation++;
         List<String> fields = generation % 2 == 0 ? List.of("cents", "account") : List.of("account", "cents");
-        int avro = register(
-                registry,
-                ORDERS,
-                "AVRO",
-                """
+        int avro = register(registry, ORDERS, "AVRO", """
                 {"type":"record","name":"Order","fields":[{"name":"%s","type":"int"},{"name":"%s","type":"int"},\
                 {"name":"g%d","type":"int","default":0}]}""".formatted(fields.get(0), fields.get(1), generation));
         int proto = register(
@@ -108,8 +104,8 @@ final class Shop {
 
     /** Reads orders until so many are left, and commits. */
     void bill(Kafka kafka, int left) {
-        try (var consumer = kafka.byteConsumer(
-                "group.id", "billing", "isolation.level", "read_committed", "max.poll.records", 1)) {
+        try (var consumer =
+                kafka.byteConsumer("group.id", "billing", "isolation.level", "read_committed", "max.poll.records", 1)) {
             consumer.subscribe(List.of(ORDERS));
             Await.until("the orders are billed", Kafka.PATIENCE, () -> {
                 consumer.poll(Queue.POLL).forEach(record -> billed.add((int) record.key()[0]));

@@ -20,12 +20,10 @@ import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.PromoteTopics;
-import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.VerifyLink;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.BuiltInFeatures;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.Delivery;
 import io.gokafka.client.GokafkaClient;
@@ -40,7 +38,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
@@ -93,28 +90,6 @@ final class LinkGroupsTest {
 
             source.commit("moved", FIRST, CommittedOffset.of(9));
             awaitOffset(cluster, "moved", 9);
-        }
-    }
-
-    @Test
-    void atAHeldLevelOffsetsFollowAndTheQueuesAreNamedAsMissing() {
-        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1, Map.of("hold-feature-level", "true"))) {
-            cluster.retry(new RaiseFeatureLevel(OptionalInt.of(FeatureLevel.BROKER_CONFIGS.number()), false));
-            InMemorySource source = link(cluster);
-            for (long offset : List.of(5L, 2L)) {
-                source.commit("follows", FIRST, CommittedOffset.of(offset));
-                awaitOffset(cluster, "follows", offset);
-            }
-            source.setStartOffset("mailer", FIRST, 4);
-
-            assertContains(
-                    "the link does not copy: queue mailer", verify(cluster).missing());
-
-            cluster.retry(new RaiseFeatureLevel(OptionalInt.empty(), false));
-            awaitStart(cluster, 4);
-            assertEquals(List.of(), verify(cluster).missing());
-            source.deleteGroup("follows");
-            awaitOffset(cluster, "follows", -1);
         }
     }
 

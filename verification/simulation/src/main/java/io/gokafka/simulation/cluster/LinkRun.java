@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 
 /**
  * One run of a link: a topic is copied and promoted under faults. The copy must have the source's batches at the source's offsets, no open
- * transaction, and no memory of the source's producers. One run in three promotes by force while the source is still written to. Must be
+ * transaction, no memory of the source's producers, and the source's groups. One run in three promotes by force while the source is still written to. Must be
  * loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
 public final class LinkRun implements Runs {
@@ -52,7 +52,9 @@ public final class LinkRun implements Runs {
         EventLoop loop = EventLoop.begin(seed);
         story = loop.story()::toString;
         copiedBatches = 0;
-        Scenario scenario = Scenario.of(loop.scheduler());
+        Scenario drawn = Scenario.of(loop.scheduler());
+        Scenario scenario =
+                drawn.with(drawn.brokers(), Map.of("share-topic-partitions", "2", "link-sync-interval", "500ms"));
         Cluster cluster = new Cluster(scenario, ClusterRun.newFolder(), new SimulatedProcess(loop, "operator"));
         try {
             loop.run(cluster.operator(), () -> script(cluster, new Operator(cluster)));
@@ -99,6 +101,9 @@ public final class LinkRun implements Runs {
         for (TopicPartition partition : SimulatedSource.PARTITIONS) {
             ClusterRun.await(() -> check(cluster, operator, partition, isForced));
         }
+        if (!isForced) {
+            ClusterRun.await(() -> cluster.source().groups().settingsDiffer(operator));
+        }
         ClusterRun.await(
                 () -> new Replicas(cluster).unevenGroup().map(group -> "replicas do not become equal: " + group));
     }
@@ -113,7 +118,7 @@ public final class LinkRun implements Runs {
         }
         SourceContact source = new SourceContact(
                 List.of(new HostPort("127.0.0.1", 1)), Map.of(SourceSettings.PLUGIN, SimulatedPlugins.NAME));
-        LinkScope scope = new LinkScope(List.of("*"), List.of(), List.of(), false, false, 3);
+        LinkScope scope = new LinkScope(List.of("*"), List.of(), List.of("*"), false, false, 3);
         long bytesPerSecond = cluster.any(List.of(0L, 0L, 5_000L));
         operator.insist(new CreateLink(LINK, source, scope, bytesPerSecond), ErrorCode.LINK_EXISTS);
     }
@@ -156,6 +161,7 @@ public final class LinkRun implements Runs {
                 throw new Violation(
                         partition + " has taken a new producer's batch for a repetition of offset " + produced);
             }
+            cluster.source().groups().check(operator, partition, produced, isForced);
             compare(
                     partition,
                     here.subList(0, here.size() - 1),

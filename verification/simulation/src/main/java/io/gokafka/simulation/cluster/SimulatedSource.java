@@ -42,11 +42,13 @@ public final class SimulatedSource {
     private static final long TIME = 1_700_000_000_000L;
 
     private final Scheduler chance;
+    private final SourceGroupsModel groups;
     private final List<Consumer<InMemorySource>> changes = new ArrayList<>();
     private final InMemorySource truth = new InMemorySource();
 
     SimulatedSource(Scheduler chance) {
         this.chance = chance;
+        this.groups = new SourceGroupsModel(chance);
     }
 
     private void change(Consumer<InMemorySource> change) {
@@ -72,11 +74,12 @@ public final class SimulatedSource {
                 .build();
     }
 
-    /** Makes one change: records, a marker, a gap, an election, or the beginning or the end of an outage. */
+    /** Makes one change: records, a marker, a gap, an election, a change of a group, or the beginning or the end of an outage. */
     void step() {
         TopicPartition partition = PARTITIONS.get(chance.below(PARTITIONS.size()));
         long producer = 1L + chance.below(TRANSACTIONAL_PRODUCERS);
-        switch (chance.below(12)) {
+        switch (chance.below(15)) {
+            case 12, 13, 14 -> change(groups.step(partition, Math.max(3, truth.end(partition) - chance.below(20))));
             case 0 -> change(source -> source.elect(partition));
             case 1 -> {
                 long gap = chance.below(4) == 0 ? chance.between(1, 3L << 31) : chance.between(1, 9);
@@ -119,6 +122,10 @@ public final class SimulatedSource {
             builder.append(TIME, null, ("v" + changes.size()).getBytes(StandardCharsets.UTF_8), List.of());
         }
         return builder.build();
+    }
+
+    SourceGroupsModel groups() {
+        return groups;
     }
 
     List<RecordBatch> batches(TopicPartition partition) {

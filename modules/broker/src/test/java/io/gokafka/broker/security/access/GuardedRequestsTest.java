@@ -15,6 +15,7 @@ import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.JoinGroup;
@@ -78,6 +79,7 @@ class GuardedRequestsTest {
                         case Fetch r -> r.partitions().isEmpty();
                         case ListGroups _, ListTransactions _, ListSubjects _, ListSchemas _, DescribeQueues _ -> true;
                         case DescribeSchema _ -> true; // the rule needs the subjects of the id
+                        case ExportState _ -> true; // each kind checks its own rights: ExportRightsIT
                         default -> false;
                     },
                     request::toString);

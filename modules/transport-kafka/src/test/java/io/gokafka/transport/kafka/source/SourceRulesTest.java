@@ -78,7 +78,7 @@ final class SourceRulesTest {
     }
 
     private static Fetched firstBatch(long offset, int epoch) {
-        return new Fetched.Batches(List.of(Hole.of(epoch, offset, 1, 0)), 0, 120, 120);
+        return new Fetched.Batches(List.of(Hole.of(1, offset, 1, epoch)), 0, 120, 120);
     }
 
     @Test

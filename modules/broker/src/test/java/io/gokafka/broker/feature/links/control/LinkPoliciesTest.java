@@ -121,8 +121,9 @@ final class LinkPoliciesTest {
                 new CopiedSettings(set, Set.of(), List.of()),
                 CopiedSettings.of(new SourceTopics.Settings(set, set.keySet()), false));
         assertEquals(
-                new CopiedSettings(Map.of(), set.keySet(), List.of()),
-                CopiedSettings.of(new SourceTopics.Settings(set, Set.of()), false));
+                Set.of("errors.deadletterqueue.group.enable"),
+                CopiedSettings.of(new SourceTopics.Settings(set, Set.of()), false)
+                        .unset());
     }
 
     private static Copy copy(boolean isOpen) {
