@@ -109,7 +109,12 @@ class DeadLetterRightsIT {
                 assertTrue(worker.receive(Kafka.PATIENCE).isPresent(), "as in Kafka, a worker needs no right there");
             }
             cluster.gokafka("acls", "deny", user, "--topic", letters, "--operation", "write");
-            Await.until("the worker is refused", Duration.ofSeconds(30), () -> isRefused(client, group, own));
+            Await.until("a further topic is refused", Kafka.PATIENCE, () -> {
+                String further = Kafka.name(own);
+                client.topics().create(further, 1, 1, Map.of());
+                return isRefused(client, group, further);
+            });
+            assertFalse(isRefused(client, group, own), "the group has this topic already");
         }
     }
 

@@ -73,8 +73,8 @@ final class FailoverGuideIT {
             Kafka.get(queue.admin.deleteTopics(List.of(queue.name)).all());
         }
         shop.order(kafka, registry);
-        shop.mail(kafka, "one", "two");
-        shop.work(kafka, _ -> false);
+        shop.mail(kafka, "one", "put off at Kafka", "two");
+        shop.work(kafka, "put off at Kafka"::equals);
         guide.run("links check", "links create", "links status", "links verify");
         shop.order(kafka, registry);
         shop.bill(kafka, 1);
@@ -84,7 +84,8 @@ final class FailoverGuideIT {
 
     private void keepStandby(GuideCommands guide, RegistryCluster primary) throws Exception {
         primary.ok("queues", "create", Shop.MAILER, "--topic", Shop.MAILS, "--attempts", "10", "--pause", "1s");
-        primary.createTopic(REMINDERS, Map.of("delivery.delay.ms", "3600000", "message.timestamp.type", "LogAppendTime"));
+        primary.createTopic(
+                REMINDERS, Map.of("delivery.delay.ms", "3600000", "message.timestamp.type", "LogAppendTime"));
         guide.run("links create");
         shop.order(primary.kafka(), url(primary));
         shop.bill(primary.kafka(), 1);

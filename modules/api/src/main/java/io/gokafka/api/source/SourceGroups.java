@@ -5,6 +5,7 @@ import io.gokafka.api.request.CommittedOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The consumer groups and share groups of a {@link Source}. The default methods are those of a source without share groups and group settings. */
@@ -39,6 +40,17 @@ public interface SourceGroups {
         return groups.stream().distinct().collect(Collectors.toMap(id -> id, _ -> new Outcome.Answered<>(Map.of())));
     }
 
+    /**
+     * The finished jobs behind the start offsets of a share group without members. Kafka stores a start offset late, so the last jobs of a queue
+     * are among these. A source that cannot tell gives none.
+     *
+     * @param partitions partitions for which the group has a start offset
+     * @throws SourceException.Refused when the link's user lacks the right
+     */
+    default List<FinishedJobs> finishedJobs(String group, Set<TopicPartition> partitions) {
+        return List.of();
+    }
+
     /** The ids of the groups that have settings of their own. Such a group need not exist yet. */
     default List<String> configured() {
         return List.of();
@@ -51,4 +63,7 @@ public interface SourceGroups {
 
     /** A group, and whether it has members now. */
     record Group(String id, boolean hasMembers) {}
+
+    /** Consecutive offsets that a share group delivers no more. {@code lastOffset} is inclusive. */
+    record FinishedJobs(TopicPartition partition, long firstOffset, long lastOffset) {}
 }

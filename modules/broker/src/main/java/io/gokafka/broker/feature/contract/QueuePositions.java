@@ -2,9 +2,13 @@ package io.gokafka.broker.feature.contract;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ShareState;
+import io.gokafka.api.source.SourceGroups.FinishedJobs;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** How far one share group is in each partition that it has used, as portable state. */
 public record QueuePositions(Map<TopicPartition, Position> positions) {
@@ -27,10 +31,26 @@ public record QueuePositions(Map<TopicPartition, Position> positions) {
         }
     }
 
-    /** Of a cluster that tells only start offsets. A job that was finished behind its start offset is delivered again. */
-    public static QueuePositions ofStartOffsets(Map<TopicPartition, Long> starts) {
+    /** Of a cluster that tells start offsets, and perhaps the finished jobs behind those. The other jobs begin with their first attempt. */
+    public static QueuePositions of(Map<TopicPartition, Long> starts, List<FinishedJobs> finished) {
+        Map<TopicPartition, List<FinishedJobs>> byPartition = finished.stream()
+                .sorted(Comparator.comparingLong(FinishedJobs::firstOffset))
+                .collect(Collectors.groupingBy(FinishedJobs::partition));
         Map<TopicPartition, Position> positions = new TreeMap<>();
-        starts.forEach((partition, start) -> positions.put(partition, new Position(start, List.of())));
+        starts.forEach((partition, start) ->
+                positions.put(partition, position(start, byPartition.getOrDefault(partition, List.of()))));
         return new QueuePositions(positions);
+    }
+
+    private static Position position(long start, List<FinishedJobs> ascending) {
+        long end = start;
+        List<ShareState.Range> unfinished = new ArrayList<>();
+        for (FinishedJobs jobs : ascending) {
+            if (jobs.firstOffset() > end) {
+                unfinished.add(new ShareState.Range(end, jobs.firstOffset() - 1, ShareState.Stage.AVAILABLE, 0, 0));
+            }
+            end = Math.max(end, jobs.lastOffset() + 1);
+        }
+        return new Position(end, unfinished);
     }
 }

@@ -163,15 +163,18 @@ final class FetchAttempt {
     }
 
     /** Empty while the queue is being loaded. */
-    private Optional<ShareQueue> queueOf(Part part) {
+    private Optional<ShareQueue> queueOf(Part part) throws InterruptedException {
         if (part.queue != null && part.queue.isOpen()) {
             return Optional.of(part.queue);
         }
         unwatch(part);
         part.queue = null;
         ShareState.Key key = topics.keyOf(part.entry.name());
-        CompletableFuture<ShareQueue> attached =
-                part.entry.queue().filter(known -> isUsable(known, key)).orElseGet(() -> attach(part, key));
+        Optional<CompletableFuture<ShareQueue>> usable = part.entry.queue().filter(known -> isUsable(known, key));
+        if (usable.isEmpty()) {
+            topics.checkMayOpen(key);
+        }
+        CompletableFuture<ShareQueue> attached = usable.orElseGet(() -> attach(part, key));
         if (!attached.isDone()) {
             return Optional.empty();
         }

@@ -3,7 +3,9 @@ package io.gokafka.broker.feature.share;
 import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.security.Operation;
@@ -58,19 +60,38 @@ final class MemberTopics {
 
     /** By rejecting the records of a topic of its own choice, a member could write anything to the group's dead-letter topic. */
     private Optional<Failure> checkDeadLetters(String topic) {
-        if (authorizer().hasAll(client)) {
+        List<String> listed = listedTopics();
+        return listed.isEmpty() || listed.contains(topic) ? Optional.empty() : checkLetters(topic);
+    }
+
+    /**
+     * For a group without a list of topics. Kafka's workers need no right on the dead-letter topic, so only an ACL that denies counts. A denied
+     * member may read the topics that the group has already. Blocks; throws {@link RequestException}.
+     */
+    void checkMayOpen(ShareState.Key key) throws InterruptedException {
+        if (letters().isEmpty()
+                || !listedTopics().isEmpty()
+                || !authorizer().isDenied(client, Right.topic(Operation.WRITE, letters()))) {
+            return;
+        }
+        boolean isKnown = services.calls().askState(group, new ListShareStates(group)).states().stream()
+                .anyMatch(state -> state.key().topicId().equals(key.topicId()));
+        Optional<Failure> refusal = isKnown
+                ? Optional.empty()
+                : checkLetters(services.image()
+                        .topic(key.topicId())
+                        .orElseThrow(() -> ShareServices.unknownTopic(key.topicId()))
+                        .name());
+        if (refusal.isPresent()) {
+            throw refusal.get().toException();
+        }
+    }
+
+    private Optional<Failure> checkLetters(String topic) {
+        if (letters().isEmpty() || authorizer().hasAll(client)) {
             return Optional.empty();
         }
-        Map<String, String> settings = services.image().groupConfigs().getOrDefault(group, Map.of());
-        List<String> listed = ShareGroupSetting.topics(settings.getOrDefault(ShareGroupSetting.QUEUE_TOPICS.key(), ""));
-        String letters = settings.getOrDefault(DeadLetter.TOPIC_SETTING, "").strip();
-        if (listed.contains(topic) || letters.isEmpty()) {
-            return Optional.empty();
-        }
-        if (listed.isEmpty() && !passesDenial(topic, letters)) {
-            return Optional.empty();
-        }
-        return check(Right.topic(Operation.WRITE, letters))
+        return check(Right.topic(Operation.WRITE, letters()))
                 .map(_ -> Failure.of(
                         ErrorCode.TOPIC_DENIED,
                         "topic '" + Printable.text(topic) + "' is no topic of the queue '" + Printable.text(group)
@@ -78,10 +99,16 @@ final class MemberTopics {
                                 + " add the topic by 'gokafka queues create NAME --topic TOPIC'"));
     }
 
-    /** Kafka's workers need no right on the dead-letter topic. So without a list of topics, only an ACL that denies counts. */
-    private boolean passesDenial(String topic, String letters) {
-        return authorizer().isDenied(client, Right.topic(Operation.WRITE, letters))
-                && authorizer().has(client, Right.topic(Operation.WRITE, topic));
+    private List<String> listedTopics() {
+        return ShareGroupSetting.topics(setting(ShareGroupSetting.QUEUE_TOPICS.key()));
+    }
+
+    private String letters() {
+        return setting(DeadLetter.TOPIC_SETTING).strip();
+    }
+
+    private String setting(String name) {
+        return services.image().groupConfigs().getOrDefault(group, Map.of()).getOrDefault(name, "");
     }
 
     private Optional<Failure> check(Right right) {

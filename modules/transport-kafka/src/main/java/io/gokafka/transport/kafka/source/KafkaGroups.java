@@ -134,6 +134,11 @@ record KafkaGroups(Cluster cluster) implements SourceGroups {
     }
 
     @Override
+    public List<FinishedJobs> finishedJobs(String group, Set<TopicPartition> partitions) {
+        return new StoredShareState(cluster, group).finishedJobs(partitions);
+    }
+
+    @Override
     public List<String> configured() {
         return cluster.use(broker -> {
             if (!broker.serves(ReadRequest.LIST_CONFIG_RESOURCES)) {

@@ -19,6 +19,8 @@ import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -31,6 +33,8 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
+import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
@@ -39,8 +43,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * The requests that can be sent to a source. None changes the source. FindCoordinator is absent, because it makes Kafka create
- * {@code __consumer_offsets}.
+ * The requests that can be sent to a source. None changes the source's data. FindCoordinator is only for share state that exists, because it
+ * makes Kafka create the coordinator's topic.
  *
  * @param <Q> the request
  * @param <R> the answer
@@ -86,6 +90,11 @@ final class ReadRequest<Q extends ApiMessage, R extends ApiMessage> {
                     ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, DescribeShareGroupOffsetsResponseData::new);
     static final ReadRequest<ListConfigResourcesRequestData, ListConfigResourcesResponseData> LIST_CONFIG_RESOURCES =
             new ReadRequest<>(ApiKeys.LIST_CONFIG_RESOURCES, 1, 1, ListConfigResourcesResponseData::new);
+
+    static final ReadRequest<FindCoordinatorRequestData, FindCoordinatorResponseData> FIND_SHARE_COORDINATOR =
+            new ReadRequest<>(ApiKeys.FIND_COORDINATOR, 6, 6, FindCoordinatorResponseData::new);
+    static final ReadRequest<ReadShareGroupStateRequestData, ReadShareGroupStateResponseData> READ_SHARE_STATE =
+            new ReadRequest<>(ApiKeys.READ_SHARE_GROUP_STATE, 0, 0, ReadShareGroupStateResponseData::new);
 
     final ApiKeys key;
     final short oldest;

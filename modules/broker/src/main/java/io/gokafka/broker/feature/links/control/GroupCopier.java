@@ -35,6 +35,9 @@ final class GroupCopier {
     private final Source source;
     private final Set<String> queues = new HashSet<>();
 
+    /** The queues without members, whose finished jobs may be asked for. Empty once the source has refused that. */
+    private final Set<String> idleQueues = new HashSet<>();
+
     /** The groups with a position in a topic of this round. */
     private final Set<String> readers = new TreeSet<>();
 
@@ -72,6 +75,7 @@ final class GroupCopier {
     private void copyQueues() throws InterruptedException {
         List<SourceGroups.Group> listed = source.groups().shareGroups();
         listed.forEach(group -> queues.add(group.id()));
+        listed.stream().filter(group -> !group.hasMembers()).forEach(group -> idleQueues.add(group.id()));
         copy(QueuePositions.class, "positions", listed, this::positions);
     }
 
@@ -160,7 +164,7 @@ final class GroupCopier {
         });
     }
 
-    /** Another gokafka also tells which jobs behind the start offset are finished. */
+    /** Another gokafka exports whole positions, with attempts and pauses. */
     private Map<String, Outcome<Reading<QueuePositions>>> positions(List<String> groups) throws InterruptedException {
         Map<String, Outcome<Reading<QueuePositions>>> answers = new TreeMap<>();
         for (String group : groups) {
@@ -168,7 +172,7 @@ final class GroupCopier {
                 Optional<QueuePositions> exact = round.exported(source, QueuePositions.class, group);
                 if (exact.isEmpty()) {
                     var starts = source.groups().startOffsets(groups);
-                    return each(groups, id -> reading(QueuePositions.ofStartOffsets(valueOf(starts, id))));
+                    return each(groups, id -> reading(withFinishedJobs(id, valueOf(starts, id))));
                 }
                 answers.put(group, new Outcome.Answered<>(reading(exact.get())));
             } catch (SourceException.Refused e) {
@@ -176,6 +180,23 @@ final class GroupCopier {
             }
         }
         return answers;
+    }
+
+    private QueuePositions withFinishedJobs(String group, Map<TopicPartition, Long> starts) {
+        Set<TopicPartition> copied = new TreeSet<>(starts.keySet());
+        copied.removeIf(partition -> !round.copies().containsKey(partition.topic()));
+        if (!copied.isEmpty() && idleQueues.contains(group)) {
+            try {
+                return QueuePositions.of(starts, source.groups().finishedJobs(group, copied));
+            } catch (SourceException.Refused e) {
+                idleQueues.clear();
+                round.add(Finding.of(
+                        Finding.Kind.NOTE,
+                        "Workers may repeat the last jobs of queues, because " + e.getMessage(),
+                        ""));
+            }
+        }
+        return QueuePositions.of(starts, List.of());
     }
 
     private static Reading<QueuePositions> reading(QueuePositions queue) {
