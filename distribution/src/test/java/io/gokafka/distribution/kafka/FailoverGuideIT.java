@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +111,7 @@ final class FailoverGuideIT {
         assertDecodes(standby);
         shop.order(standby.kafka(), url(standby));
         shop.bill(standby.kafka(), 1);
+        standby.ok("groups", "alter", Shop.MAILER, "--config", "share.delivery.count.limit=9");
         shop.mail(standby.kafka(), "bad two");
         shop.work(standby.kafka(), _ -> false);
         awaitLetters(standby, "bad one", "bad two");
@@ -141,6 +144,12 @@ final class FailoverGuideIT {
         shop.work(primary.kafka(), _ -> false);
 
         assertDecodes(primary);
+        try (Admin admin = primary.kafka().admin()) {
+            ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, Shop.MAILER);
+            String settings =
+                    Kafka.get(admin.describeConfigs(List.of(group)).all()).toString();
+            assertTrue(settings.contains("share.delivery.count.limit, value=9"), settings);
+        }
         assertEquals(IntStream.rangeClosed(1, shop.orders.size()).boxed().toList(), shop.billed);
         assertEquals(
                 shop.mails.stream().sorted().toList(),

@@ -10,6 +10,7 @@ import java.util.List;
  * @param groups patterns of the consumer groups and share groups whose offsets and settings are copied; empty for no group
  * @param replicationFactor of new copies; 0 for the brokers' default
  * @param skipsSchemas whether the source's schemas are left out. Needs feature level 13
+ * @param overwrites whether the ACLs, quotas and settings that were made here follow the source too. Needs feature level 13
  */
 public record LinkScope(
         List<String> topics,
@@ -18,14 +19,15 @@ public record LinkScope(
         boolean copiesAcls,
         boolean copiesQuotas,
         int replicationFactor,
-        boolean skipsSchemas) {
+        boolean skipsSchemas,
+        boolean overwrites) {
     public LinkScope {
         topics = List.copyOf(topics);
         excludedTopics = List.copyOf(excludedTopics);
         groups = List.copyOf(groups);
     }
 
-    /** With the source's schemas. */
+    /** With the source's schemas, and without overwriting. */
     public LinkScope(
             List<String> topics,
             List<String> excludedTopics,
@@ -33,7 +35,7 @@ public record LinkScope(
             boolean copiesAcls,
             boolean copiesQuotas,
             int replicationFactor) {
-        this(topics, excludedTopics, groups, copiesAcls, copiesQuotas, replicationFactor, false);
+        this(topics, excludedTopics, groups, copiesAcls, copiesQuotas, replicationFactor, false, false);
     }
 
     /** These topics with all groups and schemas, and without ACLs and quotas. */

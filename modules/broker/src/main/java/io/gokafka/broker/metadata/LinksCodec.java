@@ -33,9 +33,14 @@ final class LinksCodec {
                 out.writeUTF(r.name());
                 writeSource(out, r.source());
                 writeScope(out, r.scope());
+                boolean hasFlags = r.scope().skipsSchemas() || r.scope().overwrites();
+                if (hasFlags) {
+                    out.writeBoolean(r.scope().skipsSchemas());
+                    out.writeBoolean(r.scope().overwrites());
+                }
                 out.writeBoolean(r.isPaused());
                 out.writeLong(r.bytesPerSecond());
-                yield r.scope().skipsSchemas() ? RecordKind.LINK_SET_V2 : RecordKind.LINK_SET;
+                yield hasFlags ? RecordKind.LINK_SET_V2 : RecordKind.LINK_SET;
             }
             case ClusterRecord.MarksChanged r -> {
                 writeUuid(out, r.link());
@@ -55,14 +60,9 @@ final class LinksCodec {
         };
     }
 
-    static LinkSet readLink(DataInputStream in, boolean skipsSchemas) throws IOException {
+    static LinkSet readLink(DataInputStream in, boolean hasFlags) throws IOException {
         return new LinkSet(
-                readUuid(in),
-                in.readUTF(),
-                readSource(in),
-                readScope(in, skipsSchemas),
-                in.readBoolean(),
-                in.readLong());
+                readUuid(in), in.readUTF(), readSource(in), readScope(in, hasFlags), in.readBoolean(), in.readLong());
     }
 
     static ClusterRecord.MarksChanged readMarks(DataInputStream in) throws IOException {
@@ -130,7 +130,7 @@ final class LinksCodec {
         out.writeInt(scope.replicationFactor());
     }
 
-    private static LinkScope readScope(DataInputStream in, boolean skipsSchemas) throws IOException {
+    private static LinkScope readScope(DataInputStream in, boolean hasFlags) throws IOException {
         return new LinkScope(
                 readTexts(in),
                 readTexts(in),
@@ -138,7 +138,8 @@ final class LinksCodec {
                 in.readBoolean(),
                 in.readBoolean(),
                 in.readInt(),
-                skipsSchemas);
+                hasFlags && in.readBoolean(),
+                hasFlags && in.readBoolean());
     }
 
     private static void writeTexts(DataOutputStream out, List<String> texts) throws IOException {

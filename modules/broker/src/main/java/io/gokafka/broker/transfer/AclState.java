@@ -88,7 +88,11 @@ record AclState(ClusterCalls cluster) implements PortableState<AclRules> {
                 there,
                 followed(cluster.image().security().acls(), state, terms),
                 isWhole,
-                terms.marks().all());
+                terms.marks().all(),
+                terms.overwrites());
+        changes.kept()
+                .forEach(acl -> findings.add(Finding.of(
+                        Finding.Kind.NOTE, "ACLs that the source lacks stay without --overwrite", acl.toString())));
         if (terms.isDryRun()) {
             changes.changed()
                     .forEach(acl -> findings.add(Finding.of(Finding.Kind.DIFFERS, "ACLs differ", acl.toString())));
@@ -100,10 +104,14 @@ record AclState(ClusterCalls cluster) implements PortableState<AclRules> {
 
     /** Without all of the denials nothing is added, and only ACLs that allow are removed. Pure. */
     static MarkedChanges<Acl, Boolean> plan(
-            Map<Acl, Boolean> there, Map<Acl, Boolean> here, boolean isWhole, Set<String> marks) {
-        Map<Acl, Boolean> wanted = new LinkedHashMap<>(isWhole ? there : here);
-        wanted.keySet().removeIf(acl -> acl.allows() && !there.containsKey(acl));
-        return MarkedChanges.of(wanted, here, marks, (acl, _) -> Marks.of(write(new ByteWriter(), acl)));
+            Map<Acl, Boolean> there, Map<Acl, Boolean> here, boolean isWhole, Set<String> marks, boolean overwrites) {
+        Map<Acl, Boolean> wanted = new LinkedHashMap<>(there);
+        Map<Acl, Boolean> present = new LinkedHashMap<>(here);
+        if (!isWhole) {
+            wanted.keySet().retainAll(here.keySet());
+            present.keySet().removeIf(acl -> !acl.allows() && !there.containsKey(acl));
+        }
+        return MarkedChanges.of(wanted, present, marks, overwrites, (acl, _) -> Marks.of(write(new ByteWriter(), acl)));
     }
 
     /** The ACLs that gokafka lacks. Pure. */

@@ -16,6 +16,8 @@ public record Finding(Kind kind, String topic, String text, String item) {
     public enum Kind {
         /** Left out by design, or this cluster keeps something of its own. */
         NOTE,
+        /** A group keeps a position of this cluster's own. The importer judges whether the group has skipped records. */
+        OWN_POSITION,
         /** An import would change this. */
         DIFFERS,
         /** The import has failed, and a later import may succeed. */

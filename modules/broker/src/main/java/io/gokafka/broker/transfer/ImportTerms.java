@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param copies by name, the topics whose positions are imported
  * @param ownsTopic whether a name belongs to the importer: the topic is a copy, was a copy, or will be one
  * @param promoted the names of the topics that have left the importer. Nothing about those topics is changed any more
+ * @param overwrites whether settings, ACLs and quotas without a mark follow the other cluster too
  * @param term in which this broker leads the metadata
  * @param round rises with each reading of the other cluster
  * @param isDryRun whether nothing is changed. What would change is reported as {@link Finding.Kind#DIFFERS}
@@ -27,6 +28,7 @@ public record ImportTerms(
         Predicate<String> ownsTopic,
         Set<String> promoted,
         Marks marks,
+        boolean overwrites,
         long term,
         long round,
         boolean isDryRun) {
@@ -54,6 +56,6 @@ public record ImportTerms(
 
     /** The same terms for a dry run. */
     public ImportTerms dryRun() {
-        return new ImportTerms(importer, copies, ownsTopic, promoted, marks, term, round, true);
+        return new ImportTerms(importer, copies, ownsTopic, promoted, marks, overwrites, term, round, true);
     }
 }

@@ -5,20 +5,19 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
  * How some entries here follow those of another cluster. An entry belongs to the importer while the importer has a mark of its key and value. So
- * an entry that an operator has added or changed stays. Immutable.
+ * an entry that an operator has added or changed stays. An entry that is equal in both clusters gets a mark. Immutable.
  *
  * @param <K> an entry's key
  * @param <V> an entry's value
  * @param put the entries to add or change
  * @param removed the keys to remove
- * @param kept the keys that have a value of this cluster's own, and another value there
+ * @param kept the keys that have a value of this cluster's own, and another value or none there
  * @param newMarks to add before the changes
  * @param oldMarks to remove after the changes
  */
@@ -30,9 +29,9 @@ public record MarkedChanges<K, V>(
         void write() throws InterruptedException;
     }
 
-    /** Compares the entries. Pure. The changes keep the order of {@code there}. */
+    /** Compares the entries. Pure. The changes keep the order of {@code there}. With {@code overwrites}, no entry is kept. */
     public static <K, V> MarkedChanges<K, V> of(
-            Map<K, V> there, Map<K, V> here, Set<String> marks, BiFunction<K, V, String> markOf) {
+            Map<K, V> there, Map<K, V> here, Set<String> marks, boolean overwrites, BiFunction<K, V, String> markOf) {
         MarkedChanges<K, V> changes = new MarkedChanges<>(
                 new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         Set<K> keys = new LinkedHashSet<>(there.keySet());
@@ -40,13 +39,15 @@ public record MarkedChanges<K, V>(
         for (K key : keys) {
             V wanted = there.get(key);
             V present = here.get(key);
-            if (Objects.equals(wanted, present)) {
+            boolean isUnmarked = present != null && !marks.contains(markOf.apply(key, present));
+            if (present != null && present.equals(wanted)) {
+                if (isUnmarked) {
+                    changes.newMarks.add(markOf.apply(key, present));
+                }
                 continue;
             }
-            if (present != null && !marks.contains(markOf.apply(key, present))) {
-                if (wanted != null) {
-                    changes.kept.add(key);
-                }
+            if (isUnmarked && !overwrites) {
+                changes.kept.add(key);
                 continue;
             }
             if (present != null) {
@@ -69,8 +70,8 @@ public record MarkedChanges<K, V>(
 
     /** Has the changes written between the changes of the marks, if there are any. */
     public void apply(Marks marks, Writer writer) throws InterruptedException {
+        marks.change(newMarks, List.of());
         if (!put.isEmpty() || !removed.isEmpty()) {
-            marks.change(newMarks, List.of());
             writer.write();
             marks.change(List.of(), oldMarks);
         }

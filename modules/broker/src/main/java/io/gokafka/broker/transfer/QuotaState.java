@@ -66,12 +66,17 @@ record QuotaState(ClusterCalls cluster) implements PortableState<SourceAccess.Qu
                         Finding.of(Finding.Kind.NOTE, "Quotas of kinds that gokafka lacks are left out", quota)));
         Map<Key, Double> there = limits(state.quotas());
         Map<Key, Double> here = limits(cluster.image().security().quotas());
-        plan(there, here, terms).kept().forEach(here::remove);
+        for (Key own : plan(there, here, terms).kept()) {
+            here.remove(own);
+            if (!there.containsKey(own)) {
+                findings.add(Finding.of(
+                        Finding.Kind.NOTE, "Quotas that the source lacks stay without --overwrite", name(own)));
+            }
+        }
         MarkedChanges<Key, Double> changes = plan(there, here, terms);
         if (terms.isDryRun()) {
             changes.changed()
-                    .forEach(key -> findings.add(Finding.of(
-                            Finding.Kind.DIFFERS, "Quotas differ", key.type().key() + " of " + key.entity())));
+                    .forEach(key -> findings.add(Finding.of(Finding.Kind.DIFFERS, "Quotas differ", name(key))));
         } else {
             changes.apply(terms.marks(), () -> write(changes, terms.importer()));
         }
@@ -80,7 +85,11 @@ record QuotaState(ClusterCalls cluster) implements PortableState<SourceAccess.Qu
 
     private static MarkedChanges<Key, Double> plan(Map<Key, Double> there, Map<Key, Double> here, ImportTerms terms) {
         return MarkedChanges.of(
-                there, here, terms.marks().all(), (key, limit) -> Marks.of(write(new ByteWriter(), key, limit)));
+                there,
+                here,
+                terms.marks().all(),
+                terms.overwrites(),
+                (key, limit) -> Marks.of(write(new ByteWriter(), key, limit)));
     }
 
     private void write(MarkedChanges<Key, Double> changes, String importer) throws InterruptedException {
@@ -98,5 +107,9 @@ record QuotaState(ClusterCalls cluster) implements PortableState<SourceAccess.Qu
         Map<Key, Double> limits = new HashMap<>();
         quotas.forEach((entity, own) -> own.forEach((type, limit) -> limits.put(new Key(entity, type), limit)));
         return limits;
+    }
+
+    private static String name(Key key) {
+        return key.type().key() + " of " + key.entity();
     }
 }

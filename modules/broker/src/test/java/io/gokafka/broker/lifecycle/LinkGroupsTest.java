@@ -1,4 +1,5 @@
 package io.gokafka.broker.lifecycle;
+import io.gokafka.api.request.FindCoordinator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CreateLink;
+import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.ExportState;
@@ -147,6 +149,26 @@ final class LinkGroupsTest {
 
             assertContains("keep their own positions: mailer", verify(cluster).notes());
             assertEquals(7, start(cluster));
+        }
+    }
+
+    @Test
+    void groupsThatBeganHereAheadOfTheSourceAreMissingUntilTheirOffsetsAreDeleted() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            InMemorySource source = link(cluster);
+            cluster.retry(new FindCoordinator("mailer")); // creates the topic of the groups
+            cluster.retry(new AlterShareOffsets("mailer", Map.of(FIRST, 10L)));
+            cluster.retry(new CommitOffsets("billing", Optional.empty(), Map.of(FIRST, CommittedOffset.of(10))));
+            source.setStartOffset("mailer", FIRST, 4);
+            source.commit("billing", FIRST, CommittedOffset.of(4));
+            assertContains(
+                    "'gokafka groups delete-offsets': billing, mailer",
+                    verify(cluster).missing());
+
+            cluster.retry(new DeleteGroup("mailer"));
+            cluster.retry(new DeleteGroup("billing"));
+            assertEquals(List.of(), verify(cluster).missing());
+            assertEquals(List.of(4L, 4L), List.of(start(cluster), offset(cluster, "billing")));
         }
     }
 

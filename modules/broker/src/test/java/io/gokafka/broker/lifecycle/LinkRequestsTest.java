@@ -210,6 +210,14 @@ final class LinkRequestsTest {
             assertContains("2 offsets that this topic lacks", verify(cluster).missing());
             Await.until("the status tells", () -> topic(cluster).needsOperator());
             assertEquals(2, link(cluster, LINK).summary().lag());
+
+            source.growTo(TOPIC, 2);
+            source.append(new TopicPartition(TOPIC, 1), TestBatches.plain("in a new partition"));
+            assertContains("3 offsets that this topic lacks", verify(cluster).missing());
+            source.deleteTopic(TOPIC);
+            source.createTopic(TOPIC, 1, Map.of());
+            source.append(FIRST, TestBatches.plain("in a new topic"));
+            assertContains("1 offset that this topic lacks", verify(cluster).missing());
         }
     }
 

@@ -73,6 +73,9 @@ final class LinkSchemasTest {
                 SchemaDefinition.AVRO,
                 record("Payment", "\"Money\"").text(),
                 List.of(new SchemaDefinition.Reference("Money", "money", money.version())));
+        register(primary, "wrong", record("Wrong", "\"int\""));
+        primary.ask(new DeleteSubject("wrong", false));
+        primary.ask(new DeleteSubject("wrong", true));
         SchemaVersion registered = register(primary, "payments-value", payment);
         copyOneRecord();
         assertEquals(schema(primary, registered.id()), schema(standby, registered.id()));
@@ -95,7 +98,7 @@ final class LinkSchemasTest {
         assertEquals(List.of("refunds-value@1"), versions(standby));
 
         standby.ask(new CreateLink(
-                LINK, exporting(), new LinkScope(List.of("*"), List.of(), List.of(), false, false, 0, true), 0));
+                LINK, exporting(), new LinkScope(List.of("*"), List.of(), List.of(), false, false, 0, true, false), 0));
         copyOneRecord();
         assertContains("--no-schemas", verify().notes());
         assertEquals(List.of("refunds-value@1"), versions(standby));
@@ -122,7 +125,7 @@ final class LinkSchemasTest {
     @Test
     void deletionsAndSettingsFollowAndOwnSubjectsStay() {
         SchemaVersion first = register(primary, "a", record("A", "\"long\""));
-        register(primary, "b", record("B", "\"long\""));
+        SchemaVersion replaced = register(primary, "b", record("B", "\"long\""));
         primary.ask(new AlterSchemaConfig("a", Optional.of(CompatibilityLevel.FULL), Optional.empty(), false));
         standby.ask(new CreateLink(LINK, exporting(), LinkScope.ofTopics("*"), 0));
         copyOneRecord();
@@ -138,7 +141,8 @@ final class LinkSchemasTest {
         SchemaVersion again = register(primary, "b", record("B", "\"string\""));
 
         assertEquals(List.of(), verify().missing());
-        assertEquals(List.of("a@1 deleted", "b@1", "own@1"), versions(standby));
+        assertEquals(List.of("a@1 deleted", "b@1", "b.replaced@2 deleted", "own@1"), versions(standby));
+        assertContains("long", schema(standby, replaced.id()));
         assertEquals(schema(primary, again.id()), schema(standby, again.id()));
         assertContains("\"A\"", schema(standby, first.id()));
         assertEquals(
@@ -160,6 +164,27 @@ final class LinkSchemasTest {
         standby.ask(new AlterLink(LINK, Optional.of(standby.contact), Optional.empty(), OptionalLong.empty()));
         assertEquals(List.of(), verify().missing());
         assertEquals(List.of("own@1", "payments-value@1"), versions(standby));
+    }
+
+    @Test
+    void theSourceDeletesNoSchemaHereOnceATopicIsPromoted() {
+        standby.source.createTopic("moved", 1, Map.of());
+        register(primary, "moved-value", record("Moved", "\"long\""));
+        standby.ask(new CreateLink(LINK, exporting(), LinkScope.ofTopics("*"), 0));
+        standby.retry(new PromoteTopics(LINK, List.of("moved"), PromoteTopics.Mode.WHEN_CAUGHT_UP));
+        Await.until(
+                "the topic is promoted",
+                () -> standby.retry(new DescribeLinks(Optional.of(LINK)))
+                                .links()
+                                .getFirst()
+                                .summary()
+                                .promoted()
+                        == 1);
+
+        primary.ask(new DeleteSubject("moved-value", false));
+
+        assertContains("promoted topics may use them", verify().notes());
+        assertEquals(List.of("moved-value@1"), versions(standby));
     }
 
     private SourceContact exporting() {

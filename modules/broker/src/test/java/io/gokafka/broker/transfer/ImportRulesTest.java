@@ -23,12 +23,13 @@ final class ImportRulesTest {
                 new TreeMap<>(Map.of("new", 1, "copied", 2, "own", 2, "equal", 1)),
                 Map.of("copied", 1, "own", 1, "equal", 1, "deleted", 1, "local", 1),
                 Set.of("copied1", "deleted1", "own0"),
+                false,
                 (key, value) -> key + value);
 
         assertEquals(Map.of("new", 1, "copied", 2), changes.put());
         assertEquals(List.of("deleted"), changes.removed());
-        assertEquals(List.of("own"), changes.kept());
-        assertEquals(Set.of("new1", "copied2"), Set.copyOf(changes.newMarks()));
+        assertEquals(List.of("own", "local"), changes.kept());
+        assertEquals(Set.of("new1", "copied2", "equal1"), Set.copyOf(changes.newMarks()));
         assertEquals(Set.of("copied1", "deleted1"), Set.copyOf(changes.oldMarks()));
     }
 
@@ -42,14 +43,31 @@ final class ImportRulesTest {
                         .toList());
         Map<Acl, Boolean> here = Map.of(ALLOW, true, ALLOW.denied(), true);
         Set<String> marks =
-                Set.copyOf(AclState.plan(here, Map.of(), true, Set.of()).newMarks());
+                Set.copyOf(AclState.plan(here, Map.of(), true, Set.of(), false).newMarks());
 
-        MarkedChanges<Acl, Boolean> changes = AclState.plan(Map.of(OTHER, true), here, false, marks);
+        MarkedChanges<Acl, Boolean> changes = AclState.plan(Map.of(OTHER, true), here, false, marks, false);
 
         assertEquals(Map.of(), changes.put());
         assertEquals(List.of(ALLOW), changes.removed());
         assertEquals(
                 2,
-                AclState.plan(Map.of(OTHER, true), here, true, marks).removed().size());
+                AclState.plan(Map.of(OTHER, true), here, true, marks, false)
+                        .removed()
+                        .size());
+    }
+
+    @Test
+    void overwritingRevokesWhatTheOtherClusterLacksButNoDenialWhileDenialsAreUnknown() {
+        Map<Acl, Boolean> here = Map.of(ALLOW, true, OTHER.denied(), true);
+        assertEquals(
+                here.keySet(),
+                Set.copyOf(AclState.plan(Map.of(), here, true, Set.of(), false).kept()));
+        assertEquals(
+                here.keySet(),
+                Set.copyOf(AclState.plan(Map.of(), here, true, Set.of(), true).removed()));
+
+        MarkedChanges<Acl, Boolean> unsure = AclState.plan(Map.of(), here, false, Set.of(), true);
+        assertEquals(List.of(ALLOW), unsure.removed());
+        assertEquals(List.of(), unsure.newMarks());
     }
 }

@@ -88,6 +88,12 @@ final class LinkOptions {
     @Parameter(names = "--schemas", order = 13, description = "Copy the source's schemas (the default of a new link)")
     private boolean schemas;
 
+    @Parameter(
+            names = "--overwrite",
+            order = 14,
+            description = "Replace the ACLs, quotas and settings that were made here, as a standby needs")
+    private boolean overwrite;
+
     SourceContact requiredSource() {
         return source().filter(_ -> from != null)
                 .orElseThrow(() -> CliException.usage("name the source: --from HOST:PORT"));
@@ -135,7 +141,8 @@ final class LinkOptions {
                 || quotas
                 || factor != null
                 || noSchemas
-                || schemas;
+                || schemas
+                || overwrite;
     }
 
     /** What the flags say, and otherwise what {@code base} says. */
@@ -150,7 +157,8 @@ final class LinkOptions {
                 acls || base.copiesAcls(),
                 quotas || base.copiesQuotas(),
                 factor == null ? base.replicationFactor() : factor,
-                noSchemas || (base.skipsSchemas() && !schemas));
+                noSchemas || (base.skipsSchemas() && !schemas),
+                overwrite || base.overwrites());
     }
 
     static List<String> list(String text) {

@@ -79,6 +79,7 @@ record GroupConfigState(ClusterCalls cluster, ConsumerTimes times, ShareSettings
                 there,
                 here,
                 terms.marks().all(),
+                terms.overwrites(),
                 (name, value) -> Marks.of(new ByteWriter()
                         .text(group)
                         .text(name)
@@ -87,8 +88,10 @@ record GroupConfigState(ClusterCalls cluster, ConsumerTimes times, ShareSettings
         changes.kept().stream()
                 .filter(name ->
                         !texts(there).getOrDefault(name, "").equals(texts(here).get(name)))
-                .forEach(name -> findings.add(
-                        Finding.of(Finding.Kind.NOTE, "Groups keep settings that were made here", of(name, group))));
+                .forEach(name -> findings.add(Finding.of(
+                        Finding.Kind.NOTE,
+                        "Groups keep settings that were made here, without --overwrite",
+                        of(name, group))));
         if (terms.isDryRun()) {
             changes.changed()
                     .forEach(name -> findings.add(

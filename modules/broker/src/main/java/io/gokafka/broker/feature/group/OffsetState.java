@@ -154,7 +154,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
 
     private static List<Finding> ahead(String group, GroupOffsets there, GroupOffsets here, OffsetImport wanted) {
         return Finding.aboutTopics(
-                Finding.Kind.NOTE,
+                Finding.Kind.OWN_POSITION,
                 "Groups have read further here than at the source, and keep their own offsets",
                 group,
                 wanted.put().keySet().stream()
@@ -168,7 +168,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
 
     private static List<Finding> busy(String group, Stream<TopicPartition> partitions) {
         return Finding.aboutTopics(
-                Finding.Kind.NOTE, "Groups have members here, and keep their own offsets", group, partitions);
+                Finding.Kind.OWN_POSITION, "Groups have members here, and keep their own offsets", group, partitions);
     }
 
     @Override

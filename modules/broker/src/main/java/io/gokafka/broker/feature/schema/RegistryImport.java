@@ -20,7 +20,6 @@ import io.gokafka.broker.transfer.Marks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +35,8 @@ import java.util.stream.Stream;
 final class RegistryImport {
     private static final String CLASH =
             "Schemas clash. Delete these versions here permanently, or copy without schemas by --no-schemas";
+
+    private static final String REPLACED = ".replaced";
 
     /** Has the registry's leader make a step. Throws {@link RequestException}. */
     interface Leader {
@@ -70,16 +71,14 @@ final class RegistryImport {
 
     ImportReport run() throws InterruptedException {
         noteWhatIsLeftOut();
-        List<Entry> replaced = replaced();
+        List<Entry> replaced =
+                here.versions().stream().filter(this::isReplaceable).toList();
         for (Entry entry : wanted) {
             findClash(entry);
         }
         if (findings.stream().noneMatch(finding -> finding.kind() == Finding.Kind.OBSTACLE)) {
-            for (Entry entry : replaced.reversed()) {
-                if (make(new RegistryChange.Delete(entry, true), entry, Finding.Kind.OBSTACLE)) {
-                    hereByName.remove(entry.position());
-                    terms.marks().change(List.of(), terms.isDryRun() ? List.of() : List.of(mark(entry)));
-                }
+            for (Entry entry : replaced) {
+                setAside(entry);
             }
             addVersions();
             deleteSoftly();
@@ -107,21 +106,34 @@ final class RegistryImport {
                         name(entry)));
     }
 
-    /** The copied versions whose numbers the source has given to other schemas after a permanent deletion, and their copied referrers. */
-    private List<Entry> replaced() {
-        Set<Position> names = new HashSet<>();
-        List<Entry> replaced = new ArrayList<>();
-        for (Entry entry : ReferenceOrder.of(here.versions(), each -> each)) {
-            Entry other = thereByName.get(entry.position());
-            boolean isReplaced = other == null
-                    ? references(entry).anyMatch(names::contains)
-                    : other.version().id() != entry.version().id();
-            if (isReplaced && isCopied(entry)) {
-                names.add(entry.position());
-                replaced.add(entry);
-            }
+    /**
+     * Whether the source has given a copied version's number to another schema, after a permanent deletion, and this registry may follow. A
+     * promoted topic may use the version, and a reference names the version by its number.
+     */
+    private boolean isReplaceable(Entry entry) {
+        Entry other = thereByName.get(entry.position());
+        return other != null
+                && other.version().id() != entry.version().id()
+                && isCopied(entry)
+                && terms.promoted().isEmpty()
+                && here.versions().stream().flatMap(RegistryImport::references).noneMatch(entry.position()::equals);
+    }
+
+    /** Frees a version's number. Copied records may use the version's id, so the id stays as a deleted version of another subject. */
+    private void setAside(Entry entry) throws InterruptedException {
+        SchemaVersion v = entry.version();
+        Entry aside = new Entry(
+                new SchemaVersion(v.subject() + REPLACED, v.id(), v.id(), v.type(), false, v.registeredAt(), v.guid()),
+                entry.schema());
+        if (!terms.isDryRun()) {
+            terms.marks().change(List.of(mark(aside)), List.of());
         }
-        return replaced;
+        if (make(new RegistryChange.Add(aside, false), entry, Finding.Kind.OBSTACLE)
+                && make(new RegistryChange.Delete(aside, false), entry, Finding.Kind.OBSTACLE)
+                && make(new RegistryChange.Delete(entry, true), entry, Finding.Kind.OBSTACLE)) {
+            hereByName.remove(entry.position());
+            terms.marks().change(List.of(), terms.isDryRun() ? List.of() : List.of(mark(entry)));
+        }
     }
 
     private void findClash(Entry entry) throws InterruptedException {
@@ -129,7 +141,7 @@ final class RegistryImport {
         Entry sameName = hereByName.get(entry.position());
         Entry sameId = hereById.get(id);
         if (sameName != null && sameName.version().id() != id) {
-            if (!isCopied(sameName)) {
+            if (!isReplaceable(sameName)) {
                 add(Finding.Kind.OBSTACLE, CLASH, name(sameName) + " has the id " + id + " at the source");
             }
             // Any other clash of this id is refused when the version is added.
@@ -198,7 +210,14 @@ final class RegistryImport {
             boolean isDeleted =
                     other == null ? there.isComplete() : other.version().deleted();
             if (isDeleted && !entry.version().deleted() && isCopied(entry)) {
-                var _ = make(new RegistryChange.Delete(entry, false), entry, Finding.Kind.NOTE);
+                if (terms.promoted().isEmpty()) {
+                    var _ = make(new RegistryChange.Delete(entry, false), entry, Finding.Kind.NOTE);
+                } else {
+                    add(
+                            Finding.Kind.NOTE,
+                            "The source has deleted versions that stay here, because promoted topics may use them",
+                            name(entry));
+                }
             } else if (other != null && !isDeleted && entry.version().deleted()) {
                 add(Finding.Kind.NOTE, "These versions are softly deleted only here", name(entry));
             }
@@ -215,12 +234,21 @@ final class RegistryImport {
                 .removeIf(subject -> !there.isComplete()
                         && !told.contains(subject)
                         && !there.settings().containsKey(subject));
+        if (!terms.promoted().isEmpty()) {
+            // The source may clean up or lock the subjects of topics that have left it.
+            wantedSettings
+                    .keySet()
+                    .removeIf(subject -> terms.promoted().stream().anyMatch(topic -> subject.startsWith(topic + "-")));
+            own.keySet().retainAll(wantedSettings.keySet());
+        }
         MarkedChanges<String, SchemaSettings> changes = MarkedChanges.of(
                 wantedSettings,
                 own,
                 terms.marks().all(),
+                terms.overwrites(),
                 (subject, settings) -> Marks.of(RegistryCodec.write(new ByteWriter().text(subject), settings)));
-        changes.kept()
+        changes.kept().stream()
+                .filter(wantedSettings::containsKey)
                 .forEach(subject ->
                         add(Finding.Kind.NOTE, "Settings of schemas that were made here stay", Subjects.text(subject)));
         if (terms.isDryRun()) {

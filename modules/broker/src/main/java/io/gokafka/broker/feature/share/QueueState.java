@@ -108,7 +108,7 @@ record QueueState(
                                 Optional.ofNullable(wanted.get(partition)), Optional.ofNullable(here.get(partition))))
                 .forEach(partition -> changes.put(partition, wanted.getOrDefault(partition, DELETED)));
         List<Finding> findings = new ArrayList<>(Finding.aboutTopics(
-                Finding.Kind.NOTE,
+                Finding.Kind.OWN_POSITION,
                 "Queues have gone further here than at the source, and keep their own positions",
                 group,
                 wanted.keySet().stream()
@@ -116,7 +116,7 @@ record QueueState(
                                 && Objects.requireNonNull(here.get(partition)).term() != QueueImport.IMPORTED_TERM)));
         if (!changes.isEmpty() && hasMembers(group)) {
             findings.addAll(Finding.aboutTopics(
-                    Finding.Kind.NOTE,
+                    Finding.Kind.OWN_POSITION,
                     "Queues have workers here, and keep their own positions",
                     group,
                     changes.keySet().stream()));

@@ -58,7 +58,7 @@ final class LinkChanges {
                 + ", groups " + list(scope.groups())
                 + (scope.copiesAcls() ? ", ACLs" : "")
                 + (scope.copiesQuotas() ? ", quotas" : "")
-                + (scope.skipsSchemas() ? ", no schemas" : "")
+                + (scope.skipsSchemas() ? ", no schemas" : "") + (scope.overwrites() ? ", overwrite" : "")
                 + (scope.replicationFactor() == 0 ? "" : ", replication factor " + scope.replicationFactor());
     }
 

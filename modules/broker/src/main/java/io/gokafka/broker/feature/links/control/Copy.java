@@ -10,7 +10,9 @@ import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.CopyState;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -84,5 +86,21 @@ record Copy(CopySet record, int partitionCount, List<CopyStatus> partitions) {
                 ? Map.of()
                 : source.logs()
                         .bounds(copies.stream().flatMap(Copy::allPartitions).toList());
+    }
+
+    /** As {@link #bounds}, for the partitions that the source's topics of these names have now. */
+    static Map<TopicPartition, Outcome<SourceLogs.Bounds>> presentBounds(Source source, List<Copy> copies) {
+        Set<String> names = copies.stream().map(Copy::name).collect(Collectors.toSet());
+        return names.isEmpty()
+                ? Map.of()
+                : source.logs()
+                        .bounds(Stream.concat(
+                                        copies.stream().flatMap(Copy::allPartitions),
+                                        source.topics().list().stream()
+                                                .filter(topic -> names.contains(topic.name()))
+                                                .flatMap(topic -> IntStream.range(0, topic.partitions())
+                                                        .mapToObj(p -> new TopicPartition(topic.name(), p))))
+                                .distinct()
+                                .toList());
     }
 }

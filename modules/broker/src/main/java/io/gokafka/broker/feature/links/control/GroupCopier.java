@@ -82,6 +82,7 @@ final class GroupCopier {
     private <S> void copy(Class<S> type, String noun, List<SourceGroups.Group> listed, Reader<S> reader)
             throws InterruptedException {
         Marks copied = round.copiedParts(type);
+        PlacedGroups placed = round.placedGroups(type);
         Set<String> busy = listed.stream()
                 .filter(SourceGroups.Group::hasMembers)
                 .map(SourceGroups.Group::id)
@@ -95,16 +96,23 @@ final class GroupCopier {
                 copied.change(present, List.of());
             }
             Set<String> done = ConcurrentHashMap.newKeySet();
+            Set<String> places = ConcurrentHashMap.newKeySet();
             ClusterCalls.forEach(readings.entrySet(), each -> {
                 String group = each.getKey();
                 noteMembers(group, busy.contains(group), each.getValue());
-                if (round.attempt(
-                        what(noun, group),
-                        () -> round.importPart(type, group, each.getValue().state()))) {
+                Reading<S> reading = each.getValue();
+                if (round.attempt(what(noun, group), () -> {
+                    List<Finding> findings =
+                            round.importPart(type, group, reading.state(), finding -> placed.judge(group, finding));
+                    places.addAll(placed.marksAfter(group, reading.partitions(), findings));
+                })) {
                     done.add(group);
                 }
             });
             done.removeAll(present);
+            if (round.mode() != ImportRound.Mode.COMPARE) {
+                placed.marks().change(places, mayForget ? placed.marksOf(done) : List.of());
+            }
             copied.change(List.of(), mayForget ? done : List.of());
         }
     }

@@ -26,6 +26,7 @@ record GroupSettingsCopier(ImportRound round, Source source, Seen seen) {
     /** Returns the findings of what the source has refused; the round has them too. */
     List<Finding> copy() throws InterruptedException {
         List<Finding> refused = new ArrayList<>();
+        List<SourceException> silence = new ArrayList<>();
         Set<String> groups = new TreeSet<>(seen.readers());
         groups.addAll(seen.queues());
         try {
@@ -53,7 +54,10 @@ record GroupSettingsCopier(ImportRound round, Source source, Seen seen) {
                 } else {
                     var _ = round.attempt(
                             GroupCopier.what("settings", group),
-                            () -> copy(group, GroupCopier.valueOf(settings, group), copied));
+                            () -> copy(group, GroupCopier.valueOf(settings, group), copied, silence));
+                    if (!silence.isEmpty()) {
+                        throw silence.getFirst(); // each further group would wait for a timeout too
+                    }
                 }
             }
         }
@@ -61,17 +65,25 @@ record GroupSettingsCopier(ImportRound round, Source source, Seen seen) {
         return refused;
     }
 
-    private void copy(String group, Map<String, String> settings, Marks copied) throws InterruptedException {
+    private void copy(String group, Map<String, String> settings, Marks copied, List<SourceException> silence)
+            throws InterruptedException {
         // A group that has moved here may be cleaned up at the source.
         boolean mayHaveMoved = round.hasPromotedTopics() && !seen.readers().contains(group);
-        if (settings.isEmpty() && (mayHaveMoved || !copied.all().contains(group))) {
+        boolean mayHaveAny = copied.all().contains(group) || round.scope().overwrites();
+        if (settings.isEmpty() && (mayHaveMoved || !mayHaveAny)) {
             return;
         }
         if (!round.hasLevelFor("the settings of " + group)) {
             return;
         }
         boolean writes = round.mode() != ImportRound.Mode.COMPARE;
-        GroupConfigs configs = round.exported(source, GroupConfigs.class, group).orElse(new GroupConfigs(settings));
+        GroupConfigs configs;
+        try {
+            configs = round.exported(source, GroupConfigs.class, group).orElse(new GroupConfigs(settings));
+        } catch (SourceException.NoAnswer e) {
+            silence.add(e);
+            return;
+        }
         copied.change(writes ? List.of(group) : List.of(), List.of());
         round.importPart(GroupConfigs.class, group, configs);
         copied.change(List.of(), writes && configs.settings().isEmpty() ? List.of(group) : List.of());

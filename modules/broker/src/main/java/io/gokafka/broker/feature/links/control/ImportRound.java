@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -155,6 +156,21 @@ final class ImportRound {
         return LinkMarks.of(parts.cluster(), link.id(), state(type).kind() + " parts");
     }
 
+    /** For a kind of positions. */
+    PlacedGroups placedGroups(Class<?> type) {
+        return new PlacedGroups(
+                this, LinkMarks.of(parts.cluster(), link.id(), state(type).kind() + " placed"));
+    }
+
+    /** Whether the link itself has a mark. */
+    boolean hasLinkMark(String mark) {
+        return parts.cluster()
+                .image()
+                .links()
+                .marks(link.id(), SchemaCopier.MARKS)
+                .contains(mark);
+    }
+
     /** What another gokafka exports; empty from other sources. */
     <S> Optional<S> exported(Source source, Class<S> type, String part) throws InterruptedException {
         return SourceExports.read(source, state(type), part);
@@ -162,20 +178,36 @@ final class ImportRound {
 
     /** Has a feature import a part. */
     <S> void importPart(Class<S> type, String part, S value) throws InterruptedException {
+        var _ = importPart(type, part, value, UnaryOperator.identity());
+    }
+
+    /** As above. The round gets each finding as {@code judge} makes it. Returns those findings. */
+    <S> List<Finding> importPart(Class<S> type, String part, S value, UnaryOperator<Finding> judge)
+            throws InterruptedException {
         PortableState<S> state = state(type);
         Marks marks = LinkMarks.of(parts.cluster(), link.id(), state.kind());
         ImportTerms terms = new ImportTerms(
-                "link " + link.name(), copies, ownsTopic, promoted, marks, term, number, mode == Mode.COMPARE);
+                "link " + link.name(),
+                copies,
+                ownsTopic,
+                promoted,
+                marks,
+                scope().overwrites(),
+                term,
+                number,
+                mode == Mode.COMPARE);
         ImportReport report = state.importFrom(part, value, terms);
         if (mode == Mode.VERIFY) {
-            report.findings().stream().filter(Findings::isLack).forEach(findings::add);
+            report.findings().stream().map(judge).filter(Findings::isLack).forEach(findings::add);
             report = state.importFrom(part, value, terms.dryRun());
         }
-        findings.addAll(report.findings());
+        List<Finding> judged = report.findings().stream().map(judge).toList();
+        findings.addAll(judged);
         long differences = report.findings().stream()
                 .filter(finding -> finding.kind() == Finding.Kind.DIFFERS)
                 .count();
         tallies.merge(type, new Tally(Math.min(1, report.entries()), report.entries(), (int) differences), Tally::plus);
+        return judged;
     }
 
     /**

@@ -109,13 +109,16 @@ final class LinkDecisions {
                 ? List.of(
                         link,
                         new ClusterRecord.MarksChanged(
-                                link.id(), SchemaCopier.MARKS, List.of(SchemaCopier.GUARDED), List.of()))
+                                link.id(),
+                                SchemaCopier.MARKS,
+                                List.of(SchemaCopier.GUARDED, PlacedGroups.FROM_START),
+                                List.of()))
                 : List.of(link);
     }
 
     private static void checkLevel(ClusterImage image, LinkScope scope) {
-        if (scope.skipsSchemas()) {
-            image.level().require(FeatureLevel.STANDBY, "links with --no-schemas");
+        if (scope.skipsSchemas() || scope.overwrites()) {
+            image.level().require(FeatureLevel.STANDBY, "links with --no-schemas or --overwrite");
         }
     }
 

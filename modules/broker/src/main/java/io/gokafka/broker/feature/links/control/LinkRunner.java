@@ -201,7 +201,7 @@ final class LinkRunner implements AutoCloseable {
         ClusterImage image = cluster.image();
         Map<ClusterImage.PartitionKey, CopyStatus> reports = parts.survey().ask();
         List<Copy> promoted = Copy.promotedOf(image, id, reports);
-        lacks = PromotionRules.lacks(promoted, Copy.bounds(open, promoted));
+        lacks = PromotionRules.lacks(promoted, Copy.presentBounds(open, promoted));
         List<CopySet> all = image.links().copiesOf(id);
         if (!all.isEmpty() && all.stream().noneMatch(copy -> copy.state().isCopying())) {
             offsetsCopiedAt = OptionalLong.empty();

@@ -109,7 +109,7 @@ final class LinkVerifier {
     }
 
     private void comparePromoted(List<Copy> promoted) {
-        Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = Copy.bounds(source, promoted);
+        Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = Copy.presentBounds(source, promoted);
         Map<UUID, PromotionRules.Lack> lacks = PromotionRules.lacks(promoted, bounds);
         for (Copy copy : promoted) {
             PromotionRules.Lack lack = lacks.get(copy.id());

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** When a copy may be promoted, and what a promotion has lost. Pure. */
@@ -173,18 +174,19 @@ final class PromotionRules {
     /** By the topic's id, what promoted topics lack of what the source has now. A partition without an answer counts as whole. */
     static Map<UUID, Lack> lacks(List<Copy> promoted, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
         Map<UUID, Lack> lacks = new HashMap<>();
+        Map<String, List<TopicPartition>> byTopic =
+                source.keySet().stream().sorted().collect(Collectors.groupingBy(TopicPartition::topic));
         for (Copy copy : promoted) {
             long offsets = 0;
             List<String> ranges = new ArrayList<>();
-            for (CopyStatus status : copy.partitions()) {
-                if (status.state() == CopyStatus.State.PROMOTED
-                        && source.get(copy.partition(status))
-                                instanceof Outcome.Answered<SourceLogs.Bounds>(SourceLogs.Bounds bounds)
-                        && copy.isOf(bounds.topicId())
-                        && bounds.end() > status.end()) {
-                    offsets += bounds.end() - status.end();
-                    ranges.add(
-                            "partition " + status.partition() + " from " + status.end() + " to " + (bounds.end() - 1));
+            for (TopicPartition partition : byTopic.getOrDefault(copy.name(), List.of())) {
+                if (source.get(partition) instanceof Outcome.Answered<SourceLogs.Bounds>(SourceLogs.Bounds bounds)) {
+                    long first = firstLacking(copy, partition.partition(), bounds);
+                    if (first < bounds.end()) {
+                        offsets += bounds.end() - first;
+                        ranges.add(
+                                "partition " + partition.partition() + " from " + first + " to " + (bounds.end() - 1));
+                    }
                 }
             }
             if (offsets > 0) {
@@ -198,6 +200,18 @@ final class PromotionRules {
             }
         }
         return lacks;
+    }
+
+    /** A partition that the source has added, or whose topic the source has created anew, is lacking as a whole. */
+    private static long firstLacking(Copy copy, int partition, SourceLogs.Bounds source) {
+        if (partition >= copy.partitionCount() || !copy.isOf(source.topicId())) {
+            return source.start();
+        }
+        return copy.partitions().stream()
+                .filter(status -> status.partition() == partition && status.state() == CopyStatus.State.PROMOTED)
+                .mapToLong(CopyStatus::end)
+                .findFirst()
+                .orElse(source.end());
     }
 
     /** Whether a topic's outcome names records that are lost. */

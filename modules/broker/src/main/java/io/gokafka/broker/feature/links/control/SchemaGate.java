@@ -8,6 +8,7 @@ import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.broker.feature.links.copy.RecordGate;
 import io.gokafka.broker.feature.links.source.SourceExports;
+import io.gokafka.broker.feature.links.source.SourceWithRegistry;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.state.FeatureLevel;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class SchemaGate implements RecordGate {
     /** Bounds the questions to a busy source. */
     private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(25);
+
+    /** A registry beside the source takes several requests for one question. */
+    private static final Duration BETWEEN_REST_QUESTIONS = Duration.ofMillis(200);
 
     /** A source without a registry is asked seldom. It gets one only by an upgrade, or by a change of the link. */
     private static final Duration WITHOUT_REGISTRY = Duration.ofSeconds(10);
@@ -85,8 +89,9 @@ final class SchemaGate implements RecordGate {
             passedUpTo = fetches.get();
             return;
         }
-        if (isKnown && since.compareTo(BETWEEN_QUESTIONS) < 0) {
-            Thread.sleep(BETWEEN_QUESTIONS.minus(since));
+        Duration pause = source instanceof SourceWithRegistry ? BETWEEN_REST_QUESTIONS : BETWEEN_QUESTIONS;
+        if (isKnown && since.compareTo(pause) < 0) {
+            Thread.sleep(pause.minus(since));
         }
         long covered = fetches.get();
         askedAs = null;

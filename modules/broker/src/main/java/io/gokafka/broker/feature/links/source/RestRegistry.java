@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +119,7 @@ public final class RestRegistry implements AutoCloseable {
             int revision = ids.stream().mapToInt(id -> id).max().orElse(0);
             List<Integer> unlisted = new ArrayList<>();
             for (int id = Math.max(1, revision - NEAR);
-                    id > 0 && id <= revision + 1L && unlisted.size() < 100 * NEAR;
+                    id > 0 && id <= revision + (long) NEAR && unlisted.size() < 100 * NEAR;
                     id++) {
                 if (!ids.contains(id) && has(open, id)) {
                     unlisted.add(id);
@@ -148,9 +149,11 @@ public final class RestRegistry implements AutoCloseable {
         return read.versions().stream().map(OtherRegistry.Version::id).collect(Collectors.toSet());
     }
 
-    /** Registries count their ids. An id out of that order is found by the next whole reading. */
+    /** Registries count their ids, and a permanent deletion leaves a gap. An id far out of that order is found by the next whole reading. */
     boolean hasNoIdAfter(String revision) {
-        return revision.matches("\\d{1,9}") && !ask(open -> has(open, Integer.parseInt(revision) + 1));
+        return revision.matches("\\d{1,9}")
+                && ask(open -> IntStream.rangeClosed(1, NEAR)
+                        .noneMatch(ahead -> has(open, Integer.parseInt(revision) + ahead)));
     }
 
     /** Some registries refuse an unknown id, because no subject of that id is allowed. */

@@ -1,0 +1,64 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.ImportTerms;
+import io.gokafka.broker.transfer.Marks;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Remembers in which copies a group has had the source's position. Such a group may move here early, and go on by itself. A group that began
+ * here without that position may have begun at the copy's end, and has then skipped the source's backlog.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+record PlacedGroups(ImportRound round, Marks marks) {
+    /** The mark of a link that has remembered this from its creation on. Other links cannot tell the two kinds of groups apart. */
+    static final String FROM_START = "places groups";
+
+    /** Turns a finding about a group's own position into a note, or into something missing. */
+    Finding judge(String group, Finding finding) {
+        if (finding.kind() != Finding.Kind.OWN_POSITION) {
+            return finding;
+        }
+        return !round.hasLinkMark(FROM_START) || marks.all().contains(mark(group, finding.topic()))
+                ? new Finding(Finding.Kind.NOTE, finding.topic(), finding.text(), finding.item())
+                : new Finding(
+                        Finding.Kind.MISSING,
+                        finding.topic(),
+                        "Groups began here before the link had copied their positions, and may skip records. Stop their"
+                                + " members here, and run 'gokafka groups delete-offsets'",
+                        finding.item());
+    }
+
+    /** The marks for the topics in which an import has left all of these partitions at the source's position. */
+    List<String> marksAfter(String group, Set<TopicPartition> partitions, List<Finding> findings) {
+        Set<String> topics = new HashSet<>();
+        Set<String> unplaced = findings.stream().map(Finding::topic).collect(Collectors.toSet());
+        for (TopicPartition partition : partitions) {
+            ImportTerms.Copy copy = round.copies().get(partition.topic());
+            (copy != null && copy.ends().containsKey(partition.partition()) ? topics : unplaced).add(partition.topic());
+        }
+        topics.removeAll(unplaced);
+        return topics.stream().map(topic -> mark(group, topic)).toList();
+    }
+
+    /** The marks that some groups may have. */
+    List<String> marksOf(Collection<String> groups) {
+        return groups.stream()
+                .flatMap(group -> round.copies().keySet().stream().map(topic -> mark(group, topic)))
+                .toList();
+    }
+
+    private String mark(String group, String topic) {
+        return Marks.of(new ByteWriter()
+                .text(group)
+                .text(Objects.requireNonNull(round.copies().get(topic)).id().toString()));
+    }
+}
