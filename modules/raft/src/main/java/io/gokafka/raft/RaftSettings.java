@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How groups replicate and elect.
+ * The settings of replication and elections.
  *
- * @param maxMessage entries are sent in messages of at most so many bytes, except that a larger entry has its own
- * @param window how many bytes may be on their way to a replica of a group
+ * @param maxMessage the most bytes of entries in one message; a larger entry gets its own message
+ * @param window the most unacknowledged bytes for one replica of a group
  * @param maxInFlight how many bytes of a group may wait for their commit
- * @param overloadTimeout how long a proposal waits for room
+ * @param overloadTimeout how long a proposal waits while {@code maxInFlight} is used up
  * @param voteTimeout how long an election waits for votes
  * @param rebalanceLeaders whether leadership goes back to the preferred replica
- * @param rebalanceDelay how long the preferred replica must have been caught up for that
+ * @param rebalanceDelay how long the preferred replica must be caught up before leadership returns
  * @param catchUpTimeout how long a new voter may take to catch up
  */
 public record RaftSettings(
@@ -39,7 +39,7 @@ public record RaftSettings(
         private final ConfigKey<Duration> rebalanceDelay;
         private final ConfigKey<Duration> catchUpTimeout;
 
-        /** With a prefix that ends with a dot. */
+        /** Creates the keys below a prefix, which ends with a dot. */
         public Keys(String prefix) {
             maxMessage = ConfigKey.bytes(
                     prefix + "max-message",
@@ -90,7 +90,7 @@ public record RaftSettings(
                     "How long a new replica may take to catch up before its addition to a partition fails.");
         }
 
-        /** All of them. */
+        /** All keys. */
         public List<ConfigKey<?>> all() {
             return List.of(
                     maxMessage,

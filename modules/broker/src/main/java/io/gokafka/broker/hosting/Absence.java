@@ -1,14 +1,14 @@
 package io.gokafka.broker.hosting;
 
 /**
- * Why a partition that this broker is to keep does not work here.
+ * Why a partition that is assigned to this broker does not work here.
  *
  * @param reason for people, on one line
- * @param willCome whether what is on the disk is in order, as far as is known, and will be opened: it may have what was acknowledged
- * @param isMissing whether the replica is told as missing; one that is new here is not while it is made, as in Apache Kafka
+ * @param willCome whether the stored log seems intact and will be opened; that log may have acknowledged records
+ * @param isMissing whether the replica is reported as missing; as in Apache Kafka, a new replica is not while it is created
  */
 public record Absence(String reason, boolean willCome, boolean isMissing) {
-    /** One that is told. */
+    /** An absence that is reported as missing. */
     public Absence(String reason, boolean willCome) {
         this(reason, willCome, true);
     }

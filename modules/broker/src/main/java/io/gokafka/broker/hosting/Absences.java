@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions that this broker is to keep and that do not work here, with the reasons.
+ * The partitions that are assigned to this broker but do not work here, with the reasons.
  *
  * <p>Threading: safe for use by several threads; the {@link PartitionHost} alone changes it.
  */
@@ -15,7 +15,7 @@ public final class Absences {
     private final Map<PartitionKey, Absence> byKey = new ConcurrentHashMap<>();
     private volatile Runnable onChange = () -> {};
 
-    /** All of them, as they are now or change meanwhile. */
+    /** A copy of all absences. Concurrent changes may be included. */
     public Map<PartitionKey, Absence> all() {
         return Map.copyOf(byKey);
     }
@@ -25,12 +25,12 @@ public final class Absences {
         return byKey.isEmpty();
     }
 
-    /** That of a partition, if it does not work. */
+    /** The absence of a partition; empty when there is none. */
     public Optional<Absence> find(PartitionKey key) {
         return Optional.ofNullable(byKey.get(key));
     }
 
-    /** How many do not work, those that are being opened among them. */
+    /** How many partitions do not work, including those that are being opened. */
     int size() {
         return byKey.size();
     }
@@ -39,7 +39,7 @@ public final class Absences {
         return byKey.containsKey(key);
     }
 
-    /** Is told, on the thread of who changes them, that others are {@linkplain Absence#isMissing missing}; it must not block. */
+    /** Sets the listener for changes of the {@linkplain Absence#isMissing missing} replicas. It runs on the changing thread, and must not block. */
     void onChange(Runnable listener) {
         onChange = listener;
     }

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which partitions the {@link PartitionHost} has to look at: those that have changed, in the metadata or here, and from time to time those
- * that are not yet as they are to be. So a broker of many partitions has nothing to do while nothing happens.
+ * Selects the partitions that the {@link PartitionHost} has to check: those that changed in the metadata or locally, and periodically those that do
+ * not match the metadata yet. So an idle broker with many partitions does no work.
  *
  * <p>Threading: for the host's worker, except {@link #touch}.
  */
@@ -20,26 +20,26 @@ final class Agenda {
     private final Set<PartitionKey> unsettled = new LinkedHashSet<>();
     private ClusterImage seen = ClusterImage.EMPTY;
 
-    /** Something has happened to a partition; for any thread. */
+    /** Marks a partition as changed; for any thread. */
     void touch(PartitionKey key) {
         touched.add(key);
     }
 
-    /** It is not yet as it is to be. */
+    /** Marks a partition that does not match the metadata yet. */
     void again(PartitionKey key) {
         unsettled.add(key);
     }
 
     /**
-     * What to look at now; each is forgotten until it changes or {@link #again} is called for it.
+     * Takes the partitions to check now. A partition is returned again only after a change, or after {@link #again}.
      *
-     * @param all whether those are among them that are not yet as they are to be, though nothing has changed
+     * @param all whether to include the partitions that were marked by {@link #again}
      */
     Collection<PartitionKey> next(ClusterImage image, boolean all) {
         Set<PartitionKey> next = new LinkedHashSet<>();
         addChanges(image, next);
         List<PartitionKey> now = List.copyOf(touched);
-        now.forEach(touched::remove); // before they are looked at: what happens from now on counts for the next pass
+        now.forEach(touched::remove); // before the check, so that later changes count for the next pass
         next.addAll(now);
         if (all) {
             next.addAll(unsettled);
@@ -48,7 +48,7 @@ final class Agenda {
         return next;
     }
 
-    @SuppressWarnings("ReferenceEquality") // images and what is in them never change: another one is another object
+    @SuppressWarnings("ReferenceEquality") // images are immutable, so a change makes a new object
     private void addChanges(ClusterImage image, Set<PartitionKey> next) {
         ClusterImage before = seen;
         if (image == before) {
@@ -73,7 +73,7 @@ final class Agenda {
                 isOneGone = true;
             }
         }
-        if (isOneGone || image.leaders().size() != before.leaders().size()) { // only with its topic is one forgotten
+        if (isOneGone || image.leaders().size() != before.leaders().size()) { // entries go only with topics
             addFirstLed(image, before, next);
         }
     }

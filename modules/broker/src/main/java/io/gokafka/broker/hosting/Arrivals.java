@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Who waits for partitions that are not open yet.
+ * Lets requests wait for partitions that are not open yet.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -21,7 +21,7 @@ final class Arrivals {
     private final Map<PartitionKey, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
     private volatile Consumer<PartitionKey> onAsked = key -> {};
 
-    /** Is told of each partition that somebody begins to wait for. */
+    /** Sets the listener that is told of each partition that a request begins to wait for. */
     void onAsked(Consumer<PartitionKey> listener) {
         onAsked = listener;
     }
@@ -31,7 +31,7 @@ final class Arrivals {
         return waiting.containsKey(key);
     }
 
-    /** A partition has a leader, or will not have one soon: nobody waits for it any more. */
+    /** Ends the waits for a partition, which has a leader now or will not have one soon. */
     void arrived(PartitionKey key) {
         CompletableFuture<Void> done = waiting.remove(key);
         if (done != null) {
@@ -40,9 +40,9 @@ final class Arrivals {
     }
 
     /**
-     * Waits until all have arrived, though not for long.
+     * Waits until all partitions have arrived, or the time is up.
      *
-     * @param isAwaited whether one has not arrived yet
+     * @param isAwaited whether a partition has not arrived yet
      */
     void await(Collection<PartitionKey> wanted, Predicate<PartitionKey> isAwaited, Duration atMost)
             throws InterruptedException {
@@ -50,11 +50,11 @@ final class Arrivals {
             return;
         }
         CompletableFuture<?>[] coming = wanted.stream().map(this::ask).toArray(CompletableFuture<?>[]::new);
-        wanted.stream().filter(isAwaited.negate()).forEach(this::arrived); // before it was known that somebody waits
+        wanted.stream().filter(isAwaited.negate()).forEach(this::arrived); // arrived before the wait began
         try {
             CompletableFuture.allOf(coming).get(atMost.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            // the request is answered by how things are now
+            // the request is answered from the current state
         } catch (ExecutionException e) {
             throw new IllegalStateException("an arrival cannot fail", e);
         }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Has the leaders of compacted partitions decide whether there is something to compact: of those in which something has happened since the last
- * look, and of those in which records wait for their age. The others cost no more than to see that.
+ * Lets the leaders of compacted partitions decide whether to compact. Only partitions that changed since the last pass, or whose records wait for a
+ * compaction lag, are asked. The other partitions cost one comparison.
  *
  * <p>Threading: for one thread.
  */
@@ -31,7 +31,7 @@ final class CompactionLook {
         this.hosted = hosted;
     }
 
-    /** Looks; returns the partitions in which there may be something to do soon. */
+    /** Checks the compacted partitions, and returns those that may need compaction soon. */
     List<Partition> pass() {
         Map<PartitionKey, Compaction> compacted = hosted.compacted();
         seen.keySet().retainAll(compacted.keySet());
@@ -44,7 +44,7 @@ final class CompactionLook {
         return stirred;
     }
 
-    /** One that is being closed, or whose group changes, is looked at again in the next pass. */
+    /** A partition that is closing, or whose group is changing, is checked again in the next pass. */
     private boolean look(PartitionKey key, Partition partition, Compaction config) {
         try {
             PartitionLog log = partition.replica().log();
@@ -67,7 +67,7 @@ final class CompactionLook {
         return config.minLagMillis() > 0 || config.maxLagMillis() < Long.MAX_VALUE;
     }
 
-    /** Whether there are segments that nothing is added to any more and that were not compacted. */
+    /** Whether the log has sealed segments that are not compacted yet. */
     private static boolean hasSealed(PartitionLog log, long compacted) {
         return log.segments().getLast().firstIndex() - 1 > compacted;
     }

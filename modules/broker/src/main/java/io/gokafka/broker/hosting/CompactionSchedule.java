@@ -16,15 +16,14 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Has partitions compact: their leaders decide what ({@link CompactionLook}), and each replica does that to its own log.
+ * Schedules compaction. The leaders decide what to compact ({@link CompactionLook}), and each replica compacts its own log.
  *
- * <p>Threading: one worker, so that the memory for keys is needed once; one partition after the other, those with the most to do first,
- * and a round for each before anyone has a second.
+ * <p>Threading: one worker, so that the memory for keys is needed once. Each partition gets one round in a pass, the largest backlog first.
  */
 public final class CompactionSchedule implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(CompactionSchedule.class.getName());
 
-    /** What is decided is committed and in a snapshot after a moment: a look at a few partitions finds it. */
+    /** A new mark is committed and in a snapshot after a moment. So the changed partitions are checked again at this interval. */
     private static final Duration SOON = Duration.ofSeconds(1);
 
     private static final int LOOKS_SOON = 3;
@@ -43,9 +42,9 @@ public final class CompactionSchedule implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Starts it; it looks at once, and then at an interval.
+     * Starts the worker, which checks at once and then periodically.
      *
-     * @param intervals how often it looks: the shorter of the two
+     * @param intervals the shorter of the two intervals is used
      * @param keyBytes memory for the keys of a log
      */
     public CompactionSchedule(HostedPartitions hosted, CheckIntervals intervals, long keyBytes) {
@@ -63,7 +62,7 @@ public final class CompactionSchedule implements AutoCloseable {
 
     private void pass() {
         if (!passing.tryLock()) {
-            return; // it is being closed
+            return; // the schedule is closing
         }
         try {
             if (System.nanoTime() - due >= 0) {
@@ -102,7 +101,7 @@ public final class CompactionSchedule implements AutoCloseable {
                 .toList();
     }
 
-    /** One that is being closed has none. */
+    /** A partition that is closing has no backlog. */
     private static long backlogOf(Partition partition) {
         try {
             return partition.compactionBacklog();
@@ -112,7 +111,7 @@ public final class CompactionSchedule implements AutoCloseable {
         }
     }
 
-    /** What fails, or waits for space on the disk, is tried again in the next pass: nothing is lost. */
+    /** A round that fails or waits for disk space loses no data, and is tried again in the next pass. */
     private boolean compact(Partition partition) {
         try (var _ = keys.reserveAnyway(keys.limit())) {
             return partition.compact(keys.limit(), () -> closed);
@@ -125,7 +124,7 @@ public final class CompactionSchedule implements AutoCloseable {
         }
     }
 
-    /** Waits for the worker to stop by itself, which is soon: an interrupt would close the files that it reads. */
+    /** Waits for the worker to stop by itself, which happens soon. An interrupt would close the files that the worker reads. */
     @Override
     public void close() {
         closed = true;

@@ -8,14 +8,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Paces the jobs that make new replicas. Many run at once, for they mostly wait for syncs that a storage can share. While even more are
- * queued, each waits until its group has a leader. Else a broker runs ahead of the others, and of its own elections: their answers come
- * late, and they are held again and again.
+ * Paces the jobs that create replicas. Many jobs run at once, because they mostly wait for syncs that a storage can share. While more than
+ * {@link #AT_ONCE} jobs are unfinished, each job waits until its group has a leader. Otherwise a broker would run ahead of the other brokers and of
+ * its own elections, which would time out and repeat.
  *
  * <p>Threading: safe for use by several threads.
  */
 final class Creations {
-    /** Replicas that are made at once, at most. */
+    /** The most replicas that are created at once. */
     static final int AT_ONCE = 256;
 
     private static final Duration REST = Duration.ofMillis(50);
@@ -32,24 +32,24 @@ final class Creations {
         unfinished.add(key);
     }
 
-    /** Of any job, also one that made no replica. */
+    /** Called after any job that opens a replica, also when the replica is not new. */
     void ended(PartitionKey key) {
         unfinished.remove(key);
     }
 
-    /** How many jobs may run for them; 0 or more. */
+    /** How many jobs may run to create replicas; 0 or more. */
     int jobs() {
         return Math.min(unfinished.size(), AT_ONCE);
     }
 
-    /** For the host's worker. While jobs are queued, each that ends would wake it for a pass of its own. */
+    /** Pauses the host's worker while many jobs are queued. Otherwise each finished job would cause a pass of its own. */
     void restAfterPass() throws InterruptedException {
         if (unfinished.size() > AT_ONCE) {
             Thread.sleep(REST);
         }
     }
 
-    /** For a job that has opened its replica. An interrupt ends the wait, and is put back. */
+    /** Lets a job that has opened its replica wait for a leader. An interrupt ends the wait, and stays set. */
     void pace(PartitionKey key, CountDownLatch led) {
         try {
             if (unfinished.size() > AT_ONCE && unfinished.contains(key)) {

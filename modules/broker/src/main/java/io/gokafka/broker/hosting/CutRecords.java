@@ -16,8 +16,8 @@ import java.util.Iterator;
 import java.util.stream.Stream;
 
 /**
- * Keeps the records that a follower cuts off its log. By Raft nobody has acknowledged such records. That does not hold after a disk went back in
- * time unnoticed, and the follower cannot tell the two cases apart.
+ * Keeps the records that a follower truncates from its log. In Raft such records were never acknowledged. That does not hold when a disk was rolled
+ * back unnoticed, and the follower cannot tell the two cases apart.
  *
  * <p>Threading: safe for use by several threads, by one for each log.
  *
@@ -27,7 +27,7 @@ public record CutRecords(SetAsideFolder folder, long maxBytes, InstantSource clo
     private static final System.Logger LOG = System.getLogger(CutRecords.class.getName());
     private static final int READ_BYTES = 1 << 20;
 
-    /** Many logs share the space after an unclean election. */
+    /** One log's end gets {@code 1 / END_PART} of the space, because many logs share the space after an unclean election. */
     private static final int END_PART = 16;
 
     /**
@@ -65,7 +65,7 @@ public record CutRecords(SetAsideFolder folder, long maxBytes, InstantSource clo
         }
     }
 
-    /** Sets the newest entries of a log aside that an unclean election has left behind. Where the log differs from the leader's is not known. */
+    /** Sets aside the newest entries of a log that an unclean election has left behind. The index at which the log diverges is unknown. */
     void keepEnd(LogId id, PartitionLog log) {
         long wanted = maxBytes / END_PART;
         long from = log.bounds().firstIndex();

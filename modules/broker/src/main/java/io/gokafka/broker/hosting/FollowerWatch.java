@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges which followers keep up, in partitions that this broker leads: one that had all that was committed at some moment of the last ten
- * seconds does, as in Kafka ({@code replica.lag.time.max.ms}).
+ * Finds the lagging followers of the partitions that this broker leads. As with Kafka's {@code replica.lag.time.max.ms}, a follower is in sync if it
+ * has reached the commit index of some moment in the last ten seconds.
  *
  * <p>Threading: for one thread.
  */
@@ -21,20 +21,20 @@ final class FollowerWatch {
     static final Duration LAG = Duration.ofSeconds(10);
 
     /**
-     * A follower that had not everything when it was looked at last.
+     * A follower that lacked committed entries at the last check.
      *
-     * @param target what was committed then
-     * @param since when that was, of {@link System#nanoTime}
-     * @param isOut whether it has been behind for too long
+     * @param target the commit index that the follower has to reach
+     * @param since when the target was set, by {@link System#nanoTime}
+     * @param isOut whether the follower has been behind for too long
      */
     private record Behind(long target, long since, boolean isOut) {}
 
     private final Map<PartitionKey, Map<BrokerId, Behind>> behind = new HashMap<>();
 
     /**
-     * Looks at a partition.
+     * Checks the followers of a partition.
      *
-     * @param status that of its group; empty when the replica has stopped
+     * @param status the group's status; empty when the replica has stopped
      * @param now of {@link System#nanoTime}
      * @return the followers that do not keep up
      */
@@ -68,7 +68,7 @@ final class FollowerWatch {
         return new Behind(before.target(), before.since(), now - before.since() >= LAG.toNanos());
     }
 
-    /** The partitions to look at again though nothing happens in them. */
+    /** The partitions with a follower that is behind. They need another check even without a change. */
     Set<PartitionKey> unsettled() {
         return Set.copyOf(behind.keySet());
     }

@@ -34,11 +34,7 @@ public final class FullDisks {
     private final PartitionLeaders leaders;
     private Set<BrokerId> full = Set.of();
 
-    /**
-     * Makes it.
-     *
-     * @param replicas those of the partitions, and that of the metadata
-     */
+    /** @param replicas the replicas of the partitions and of the metadata */
     public FullDisks(
             BrokerId self,
             DiskStates disks,
@@ -81,7 +77,7 @@ public final class FullDisks {
         }
     }
 
-    /** The voter with room that has the most of the log. None without a majority with room, because no leader could commit records then. Pure. */
+    /** The voter with disk space that has the longest log. Empty unless a majority has space, because no leader could commit records then. Pure. */
     static Optional<BrokerId> successor(GroupStatus status, Set<BrokerId> withRoom) {
         List<BrokerId> able =
                 status.voters().stream().filter(withRoom::contains).toList();

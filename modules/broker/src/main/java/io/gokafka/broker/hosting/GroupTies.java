@@ -11,27 +11,23 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Whether a group may need this broker's replica though the metadata names other brokers: they do so from the beginning of a move on, the
- * group once each of them has the log.
+ * Decides whether a group may still need this broker's replica although the metadata names other brokers. The metadata names the new brokers when a
+ * move begins. The group's voters change only when the new brokers have the log.
  *
  * <p>For the worker of the {@link PartitionHost}.
  */
 final class GroupTies {
     private final BrokerId self;
-    /** Logs that are here and not open. */
+    /** The logs that are stored on this broker, and not open. */
     private final Set<LogId> unopened;
 
-    /**
-     * At a broker's start.
-     *
-     * @param stored the logs that it finds
-     */
+    /** @param stored the logs that the broker finds at its start */
     GroupTies(BrokerId self, Set<LogId> stored) {
         this.self = self;
         this.unopened = new HashSet<>(stored);
     }
 
-    /** Whether a log that is not open was here before. */
+    /** Whether a log is stored on this broker, and not open. */
     boolean isStored(LogId log) {
         return unopened.contains(log);
     }
@@ -40,12 +36,12 @@ final class GroupTies {
         unopened.remove(log);
     }
 
-    /** It is stored all the same. */
+    /** The log was closed, and is still stored. */
     void closed(LogId log) {
         unopened.add(log);
     }
 
-    /** Whether a replica that is not open has to be: if it was let go, its leader will tell it. */
+    /** Whether a replica must be opened because its group may need it. If the replica was removed, its leader will say so. */
     boolean mayBind(ClusterImage image, ClusterImage.Topic topic, int partition) {
         boolean neverBegan = !image.leaders().containsKey(new PartitionKey(topic.id(), partition));
         return unopened.contains(ClusterImage.logId(topic, partition))
@@ -53,17 +49,17 @@ final class GroupTies {
     }
 
     /**
-     * Whether the group goes on without what a log of this broker has: another one has come to lead it, which has all that was committed. That
-     * there are other replicas is not enough: they may yet have to be filled from here.
+     * Whether the group can do without this broker's log: another broker has become leader, and so has all committed entries. Other replicas alone
+     * are not enough, because they may still have to catch up from this log.
      *
-     * @param lastTerm the log's; 0 when it cannot be read
+     * @param lastTerm the log's last term; 0 when the log cannot be read
      */
     boolean haveSuccessor(ClusterImage image, PartitionKey key, long lastTerm) {
         ClusterImage.Leader last = image.leaders().get(key);
         return last != null && !last.broker().equals(self) && last.term() >= lastTerm;
     }
 
-    /** Whether the group has let go of a replica for good: until that is committed, the voters of before may be needed to elect a leader. */
+    /** Whether the replica's removal from the voters is committed. Until then, the old voters may be needed to elect a leader. */
     static boolean areCut(Replica replica) {
         return replica.status()
                 .filter(s ->

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The storage as consensus gets it, whichever plugins those are. No log loses records before they are set aside ({@link CutRecords}), and a slow
- * disk holds only some threads ({@link SlowWrites}).
+ * Wraps any storage plugin for any consensus plugin. Records are set aside before a log loses them ({@link CutRecords}). A slow disk blocks only a
+ * limited number of threads ({@link SlowWrites}).
  */
 public record GuardedStorage(Storage storage, CutRecords cut, SlowWrites writes) implements Storage {
     @Override
@@ -56,7 +56,7 @@ public record GuardedStorage(Storage storage, CutRecords cut, SlowWrites writes)
                 log.truncateSuffix(fromIndex);
             }
 
-            // The leader has deleted what stands before its first index.
+            // The leader has deleted the entries before its first index, so those are not kept.
             @Override
             public void reset(long firstIndex, long startOffset, long previousTerm) {
                 cut.keep(id, log, Math.max(firstIndex, log.bounds().firstIndex()));

@@ -36,7 +36,7 @@ public final class HostedPartitions {
         return Optional.ofNullable(byName.get(new TopicPartition(topic, partition)));
     }
 
-    /** All of them. */
+    /** All open partitions. */
     public Collection<HostedPartition> all() {
         return byKey.values();
     }
@@ -57,7 +57,7 @@ public final class HostedPartitions {
         return Optional.ofNullable(byKey.get(key));
     }
 
-    /** Has a partition do what is to be done now and then: one caller at a time, as each decides by what was decided before. */
+    /** Runs a partition's periodic upkeep. One caller at a time, because each run depends on the decisions of the run before. */
     static void maintain(Partition partition) {
         synchronized (partition) {
             partition.maintain();
@@ -69,7 +69,7 @@ public final class HostedPartitions {
         return compacted;
     }
 
-    /** The settings of a partition's topic from now on. */
+    /** Records the current settings of a partition's topic. */
     void configured(PartitionKey key, TopicConfig config) {
         if (config.cleanup().compacts()) {
             compacted.put(key, config.compaction());
@@ -78,7 +78,7 @@ public final class HostedPartitions {
         }
     }
 
-    /** Which partitions do not work here that should. */
+    /** The partitions that are assigned to this broker but do not work. */
     public Absences absences() {
         return absences;
     }
@@ -88,24 +88,24 @@ public final class HostedPartitions {
         return reports;
     }
 
-    /** In which of them something has happened. */
+    /** The partitions whose replicas have changed. */
     Stirred stirred() {
         return stirred;
     }
 
-    /** Whether one that is not here will be: at a start they are opened one after the other, and what a shortage keeps closed is opened later. */
+    /** Whether a partition that is not open may be opened later: at a start partitions are opened one by one, and a shortage delays the opening. */
     public boolean mayCome(PartitionKey key) {
         return !lookedAt || absences.find(key).filter(Absence::willCome).isPresent();
     }
 
-    /** Whether all partitions work that are to be here. */
+    /** Whether all partitions that are assigned to this broker work. */
     public boolean areAllOpen() {
         return lookedAt && absences.isEmpty();
     }
 
     /**
-     * Waits for partitions that are about to be opened, which is done for them before others. Returns when each of them has a leader, cannot
-     * be opened, or the time is up; at once when they are open, or not to be here.
+     * Waits for partitions that are about to be opened, and has them opened first. Returns when each partition has a leader or cannot be opened, or
+     * when the time is up. Returns at once for partitions that are open, or not assigned to this broker.
      */
     public void await(Collection<PartitionKey> wanted, Duration atMost) throws InterruptedException {
         if (areAllOpen()) {
@@ -114,7 +114,7 @@ public final class HostedPartitions {
         arrivals.await(wanted.stream().filter(this::isAwaited).toList(), this::isAwaited, atMost);
     }
 
-    /** The same for one of them. */
+    /** Like {@link #await(Collection, Duration)}, for one partition. */
     public void await(PartitionKey wanted, Duration atMost) throws InterruptedException {
         if (!areAllOpen()) {
             await(List.of(wanted), atMost);
@@ -134,7 +134,7 @@ public final class HostedPartitions {
         return arrivals;
     }
 
-    /** Of all that the metadata of now has, it is known whether they are here or will come. */
+    /** Notes that the host has checked current metadata. Each assigned partition is now open, or has an {@link Absence}. */
     void lookedAt() {
         lookedAt = true;
     }

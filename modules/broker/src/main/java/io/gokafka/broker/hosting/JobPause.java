@@ -3,12 +3,11 @@ package io.gokafka.broker.hosting;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Makes all threads of {@link PartitionJobs} pause at the same time, now and then, so that requests are served while thousands of logs are
- * opened.
+ * Makes all threads of {@link PartitionJobs} pause together periodically, so that requests are served while thousands of logs are opened.
  *
- * <p>A job that only reads files never gives up its carrier. It is not enough that each thread yields or sleeps on its own: a carrier of JDK 25
- * takes tasks from one queue until that is empty ({@code ForkJoinPool.runWorker}). Threads that take turns keep their queue filled, and a thread
- * that a socket has woken waits in another queue for seconds.
+ * <p>A job that only reads files never gives up its carrier. It is not enough that each thread yields or sleeps on its own: a carrier of JDK 25 takes
+ * tasks from one queue until that is empty ({@code ForkJoinPool.runWorker}). Threads that take turns keep their queue filled, and a thread that a
+ * socket has woken waits in another queue for seconds.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -18,16 +17,16 @@ final class JobPause {
 
     private volatile long until = System.nanoTime();
 
-    /** The period that it is now; all threads have the same ones. */
+    /** The number of the current period, which is the same for all threads. */
     static long period() {
         return Math.floorDiv(System.nanoTime(), PERIOD_NANOS);
     }
 
     /**
-     * Pauses once in each period. Each thread that begins its pause prolongs that of the others. An interrupt ends it, and stays set.
+     * Pauses once in each period. Each thread that begins its pause extends the other threads' pause. An interrupt ends the pause, and stays set.
      *
      * @param last the period of this thread's last pause
-     * @return the period of its last pause afterwards
+     * @return the new value for {@code last}
      */
     @SuppressWarnings("ThreadPriorityCheck") // the yield lets the carrier finish what the jobs have started
     long onceAPeriod(long last) {

@@ -25,7 +25,7 @@ public final class LeaderReports implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int MOST_AT_ONCE = 1000;
 
-    /** Each report costs all brokers a new image of the metadata: when thousands of partitions get leaders, they are to share a few. */
+    /** Each report costs every broker a new metadata image. A pause lets thousands of new leaders share a few reports. */
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
 
     private static final Duration PAUSE_OF_FIRST = Duration.ofMillis(500);

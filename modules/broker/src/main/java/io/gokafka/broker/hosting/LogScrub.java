@@ -11,9 +11,8 @@ import io.gokafka.api.storage.PlacedSlice;
 import io.gokafka.broker.partition.Replica;
 
 /**
- * Reads the log of a replica from its start to what is committed, and verifies it; and its vote and its snapshot, which have
- * checksums of their own. What is committed does not change, it can only be dropped; so appends, truncations and retention may go
- * on meanwhile.
+ * Verifies the checksums of a replica's vote, snapshot and committed entries. Committed entries can only be dropped, never changed. So appends,
+ * truncations and retention may go on meanwhile.
  *
  * <p>For one thread.
  */
@@ -22,7 +21,7 @@ final class LogScrub {
 
     /** Limits how fast the log is read. */
     interface Throttle {
-        /** Is told of bytes that were read, and waits as long as they should have taken. */
+        /** Waits as long as reading this many bytes should take. */
         void read(int bytes) throws InterruptedException;
     }
 
@@ -47,11 +46,11 @@ final class LogScrub {
     }
 
     /**
-     * Does it.
+     * Verifies the replica.
      *
-     * @return how many bytes the log has
-     * @throws CorruptLogException when they are damaged
-     * @throws io.gokafka.api.storage.StorageException when they cannot be read, as those of a log that was closed meanwhile
+     * @return how many bytes were read
+     * @throws CorruptLogException when data is damaged
+     * @throws io.gokafka.api.storage.StorageException when data cannot be read, as when the log was closed meanwhile
      */
     long run() throws InterruptedException {
         replica.loadVoteAndSnapshot();
@@ -75,13 +74,13 @@ final class LogScrub {
             if (log.bounds().firstIndex() <= index) {
                 throw new CorruptLogException("entry " + index + " is missing");
             }
-            begin(); // it begins later now
+            begin(); // the log's start has moved
             return 0;
         }
     }
 
     private int verify(EntryPosition first, LogSlice slice) {
-        // A hole may begin earlier: it stands for entries that were there one by one when those before were read.
+        // A hole may begin before this index: compaction may have merged entries since the previous read.
         if (first.index() == index && first.baseOffset() != offset) {
             throw new CorruptLogException("entry " + index + " begins at offset " + first.baseOffset()
                     + ", where the one before it does not end: " + offset);

@@ -13,7 +13,7 @@ import io.gokafka.broker.topic.TopicConfig;
 import java.util.function.Function;
 
 /**
- * Opens the stores of partitions and ties them to what listens to them; they do not take part in their groups yet.
+ * Opens the stores of partitions and adds their listeners. The replicas do not join their groups yet.
  *
  * <p>Threading: safe for use by several threads.
  */

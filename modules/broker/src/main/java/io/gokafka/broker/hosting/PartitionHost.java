@@ -29,12 +29,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Brings what this broker keeps in line with the metadata: opens replicas that it is to have, closes and deletes those that it is not, opens
- * again what a shortage had stopped, and where it leads makes the group's voters those that the metadata names.
+ * Keeps this broker's replicas in line with the metadata. Opens assigned replicas, deletes unassigned replicas, and reopens replicas that a shortage
+ * has stopped. Where this broker leads, changes the group's voters to those in the metadata.
  *
- * <p>Threading: one worker decides all this and owns what it decides by. What takes long is done by {@link PartitionJobs}; the worker
- * hears of the end, and does nothing else with that partition before. It looks at what has changed, and every two seconds at what is not yet as
- * it is to be ({@link Agenda}).
+ * <p>Threading: one worker makes all decisions and owns their state. Slow work runs in {@link PartitionJobs}, and the worker leaves a partition alone
+ * until its job has ended. The worker checks changed partitions at once, and unsettled partitions every two seconds ({@link Agenda}).
  */
 public final class PartitionHost implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(PartitionHost.class.getName());
@@ -59,7 +58,7 @@ public final class PartitionHost implements AutoCloseable {
     private final Releases releases;
     private final Creations creations = new Creations(FIRST_LEADER);
 
-    /** Held while a log is deleted: an orphan may be on its way already. */
+    /** Held while a log is deleted, because another thread may be deleting the same log as an orphan. */
     private final Object deletion = new Object();
 
     private final AtomicBoolean looksAtAll = new AtomicBoolean();
@@ -68,10 +67,10 @@ public final class PartitionHost implements AutoCloseable {
     private final Worker worker;
 
     /**
-     * Starts at once with what the metadata says now.
+     * Starts the worker, which applies the current metadata at once.
      *
-     * @param repairs of the broker's logs
-     * @param room whether replicas that stopped because the disk was full can go on
+     * @param repairs repairs the broker's damaged logs
+     * @param room tells whether replicas that a full disk has stopped can go on
      */
     public PartitionHost(
             BrokerId self,
@@ -110,12 +109,12 @@ public final class PartitionHost implements AutoCloseable {
         return Math.max(PartitionJobs.most(isInTheWay), isInTheWay ? 0 : creations.jobs());
     }
 
-    /** Whether opening partitions that nobody asks for holds up something else. */
+    /** Whether more urgent work exists than opening partitions that nobody waits for: the metadata is not current, or a request has just waited. */
     private boolean isInTheWay() {
         return !metadata.isOfThisLife() || System.nanoTime() - askedAt < A_MOMENT.toNanos();
     }
 
-    /** Whether all partitions are open of which the metadata, as far as it is known, has a replica here. */
+    /** Whether all partitions are open that the known metadata assigns to this broker. */
     public boolean hasAll() {
         for (ClusterImage.Topic topic : metadata.image().topics().values()) {
             for (int p = 0; p < topic.partitionCount(); p++) {
@@ -128,7 +127,7 @@ public final class PartitionHost implements AutoCloseable {
         return true;
     }
 
-    /** Makes a pass soon, over all that is not as it is to be. */
+    /** Requests a pass over all partitions that do not match the metadata yet. */
     public void wake() {
         looksAtAll.set(true);
         worker.wake();
@@ -139,7 +138,7 @@ public final class PartitionHost implements AutoCloseable {
         worker.wake();
     }
 
-    /** A shortage is not looked at the more often for it. */
+    /** A shortage does not wake the worker, so that the replica is retried no more often than usual. */
     private void stopped(PartitionKey key, Throwable fault) {
         agenda.touch(key);
         if (!Shortage.isCauseOf(fault)) {
@@ -147,9 +146,9 @@ public final class PartitionHost implements AutoCloseable {
         }
     }
 
-    /** The logs of which the metadata knows no partition. Only with metadata that is up to date. */
+    /** The logs that belong to no partition in the metadata. Call this only with current metadata. */
     private List<LogId> orphans() {
-        // Before the topics are looked at: one that is created meanwhile is not among them.
+        // The logs are listed before the topics, so that a topic that is created meanwhile yields no orphan.
         Set<LogId> stored = new HashSet<>(storage.list());
         stored.addAll(storage.keptAside().keySet());
         Set<LogId> known = new HashSet<>(Set.of(LogId.CLUSTER));
@@ -177,7 +176,7 @@ public final class PartitionHost implements AutoCloseable {
 
     void deleteOrphan(LogId id) {
         synchronized (deletion) {
-            if (!jobs.isInUse(id)) { // who begins to open it after this finds that its topic is gone
+            if (!jobs.isInUse(id)) { // a job that starts later finds that the topic is gone
                 LOG.log(Level.INFO, "deleting log {0}: its topic does not exist any more", id);
                 storage.delete(id);
             }
@@ -202,17 +201,17 @@ public final class PartitionHost implements AutoCloseable {
         creations.restAfterPass();
     }
 
-    /** One that cannot be looked at keeps no other from it. */
+    /** Catches failures, so that one partition does not keep the others from being checked. */
     private boolean isPlaced(ClusterImage image, PartitionKey key) {
         try {
-            return jobs.isBusy(key) || place(image, key); // the end of a job has it looked at again
+            return jobs.isBusy(key) || place(image, key); // the job's end causes another check
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "partition " + key + " will be looked at again: " + e, e);
             return false;
         }
     }
 
-    /** Returns whether it is as it is to be, until something changes. */
+    /** Brings one partition in line with the metadata. Returns whether the partition needs no further check until something changes. */
     private boolean place(ClusterImage image, PartitionKey key) {
         ClusterImage.Topic topic = image.topic(key.topic()).orElse(null);
         HostedPartition partition = hosted.find(key).orElse(null);
@@ -250,8 +249,8 @@ public final class PartitionHost implements AutoCloseable {
     }
 
     /**
-     * Whether nobody was ever reported to lead it. By the metadata as it was before the broker was started nobody can tell: it may have lost its
-     * logs since, and there may have been a leader since.
+     * Whether the group may be new: no leader was ever reported. Metadata from before the broker's start cannot tell, because a leader may have been
+     * elected since, and the broker may have lost its logs.
      */
     private boolean mayBeNew(PartitionKey key) {
         return !troubles.isLost(key)
@@ -259,7 +258,7 @@ public final class PartitionHost implements AutoCloseable {
                 && !metadata.image().leaders().containsKey(key);
     }
 
-    /** Opens a replica; one that has stopped is closed before. Returns false, as it is under way. */
+    /** Opens a replica, after closing the stopped replica if there is one. Returns false, because the job is still running. */
     private boolean open(
             ClusterImage.Topic topic, PartitionKey key, Optional<HostedPartition> stopped, BooleanSupplier mayBeNew) {
         boolean isStored = ties.isStored(ClusterImage.logId(topic, key.partition()));
@@ -277,7 +276,7 @@ public final class PartitionHost implements AutoCloseable {
         return false;
     }
 
-    /** With an empty log: what was acknowledged is lost here, and nobody may take the group for a new one. */
+    /** Sets the log aside, and opens an empty log. Acknowledged records are lost here, so the replica must not take the group for new. */
     private boolean openAnew(
             ClusterImage.Topic topic, PartitionKey key, Optional<HostedPartition> stopped, Throwable damage) {
         troubles.lose(key);
@@ -289,7 +288,7 @@ public final class PartitionHost implements AutoCloseable {
         return false;
     }
 
-    /** Has a job done that opens a replica, once the one that has stopped is closed. */
+    /** Queues a job that closes the stopped replica, if there is one, and then opens the new replica. */
     private void work(
             ClusterImage.Topic topic,
             PartitionKey key,
@@ -317,7 +316,7 @@ public final class PartitionHost implements AutoCloseable {
             if (troubles.afterOpening(topic, key, failure.get(), isAnew) == Remedy.BEGIN_ANEW) {
                 openAnew(topic, key, Optional.empty(), failure.get());
             }
-            hosted.arrivals().arrived(key); // nobody waits for it any longer
+            hosted.arrivals().arrived(key); // ends the waits for the partition
             agenda.again(key);
         } else {
             configured.remove(key); // the defaults may have changed while the partition was opened
@@ -328,7 +327,7 @@ public final class PartitionHost implements AutoCloseable {
         }
     }
 
-    /** The replica has stopped: because its log was found to be damaged, for a shortage, or for good. */
+    /** Handles a replica that has stopped: because of a damaged log, because of a shortage, or for good. */
     private boolean recover(ClusterImage.Topic topic, PartitionKey key, HostedPartition stopped, Throwable fault) {
         long lastTerm = stopped.replica().log().bounds().lastTerm();
         return switch (troubles.afterFault(topic, key, fault, lastTerm)) {
@@ -363,7 +362,7 @@ public final class PartitionHost implements AutoCloseable {
         }
     }
 
-    /** @param isProven is asked once the replica is closed. Without proof the log stays, and is looked at again */
+    /** @param isProven whether the log may be deleted; asked after the replica is closed. Otherwise the log stays, and is checked again */
     private boolean remove(PartitionKey key, HostedPartition partition, BooleanSupplier isProven) {
         troubles.forget(key);
         releases.forget(key);
@@ -383,7 +382,7 @@ public final class PartitionHost implements AutoCloseable {
     }
 
     private boolean delete(HostedPartition partition, BooleanSupplier isProven) {
-        PartitionOpening.closeFailed(partition); // it may have failed for want of the space that this gives back
+        PartitionOpening.closeFailed(partition); // may fail on a full disk, which the deletion relieves
         if (!isProven.getAsBoolean()) {
             return false;
         }

@@ -17,19 +17,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does what takes long with partitions, such as opening their logs: several at a time, one job a partition, in the order in which they are
- * given, but first those that somebody waits for.
+ * Runs slow work on partitions, such as opening logs. Several jobs run at once, but only one for each partition. Jobs run in order, except that jobs
+ * that a request waits for go first.
  *
- * <p>Threading: jobs run on virtual threads, which end when there is nothing to do. What follows from a job is done by its owner, the worker of the
- * {@link PartitionHost}, when it calls {@link #settle}; until then the partition is busy. {@link #prefer} and {@link #isInUse} are for any thread.
+ * <p>Threading: jobs run on virtual threads, which end when idle. A job's follow-up runs when the worker of the {@link PartitionHost} calls
+ * {@link #settle}; until then the partition is busy. {@link #prefer} and {@link #isInUse} are for any thread.
  */
 final class PartitionJobs implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
-    /** How many jobs are done at the same time. */
     interface Limit {
-        /** How many, 1 or more; for any thread. */
+        /** How many jobs may run at once, 1 or more; for any thread. */
         int most(boolean areAwaited);
     }
 
@@ -44,9 +43,7 @@ final class PartitionJobs implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Makes one.
-     *
-     * @param limit given whether somebody waits for the next one; it may change
+     * @param limit may change, and depends on whether a request waits for the next job
      * @param onEnd is called, on any thread, when there is something to settle
      */
     PartitionJobs(Limit limit, Runnable onEnd) {
@@ -55,7 +52,7 @@ final class PartitionJobs implements AutoCloseable {
     }
 
     /**
-     * As many as keep the processors and the disk busy, or fewer, which leave half of the processors to others.
+     * Enough jobs to keep the processors and the disk busy. With {@code isInTheWay}, half of the processors stay free.
      *
      * @param isInTheWay whether something else is more urgent: the broker has not found its cluster yet, or somebody waits
      */
@@ -74,12 +71,12 @@ final class PartitionJobs implements AutoCloseable {
     }
 
     /**
-     * Has something done soon; never once this is closed.
+     * Queues a job. After {@link #close}, the job never runs.
      *
      * @param key the partition, which is not busy
-     * @param log its log
-     * @param first whether before those that nobody waits for
-     * @param then what follows, given what the job has thrown
+     * @param log the partition's log
+     * @param first whether the job goes before the jobs that nobody waits for
+     * @param then the follow-up, which gets the job's exception
      */
     void add(PartitionKey key, LogId log, boolean first, Runnable job, Consumer<Optional<RuntimeException>> then) {
         busy.put(key, log);
@@ -117,7 +114,7 @@ final class PartitionJobs implements AutoCloseable {
         }
     }
 
-    /** Has the job of a partition, if one is waiting, done before those that nobody waits for. */
+    /** Moves a partition's queued job before the jobs that nobody waits for. */
     synchronized void prefer(PartitionKey key) {
         Runnable job = others.remove(key);
         if (job != null) {
@@ -125,7 +122,7 @@ final class PartitionJobs implements AutoCloseable {
         }
     }
 
-    /** Does what follows from the jobs that have ended. */
+    /** Runs the follow-ups of the jobs that have ended. */
     void settle() {
         for (@Nullable Runnable next = ended.poll(); next != null; next = ended.poll()) {
             next.run();
@@ -156,12 +153,12 @@ final class PartitionJobs implements AutoCloseable {
             return null;
         }
         if (!preferred.isEmpty() || !others.isEmpty()) {
-            startThread(); // there may be more than before
+            startThread(); // the limit may have risen
         }
         return next.getValue();
     }
 
-    /** Interrupts what is being done, forgets the rest, and waits for the end, though not for long. */
+    /** Interrupts the running jobs, drops the queued jobs, and waits up to {@link #PATIENCE} for the threads. */
     @Override
     public void close() {
         List<Thread> running;

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Opens replicas: the store, what listens to it, and the replica's part in its group.
+ * Opens replicas: opens the store, adds the listeners, and joins the group.
  *
  * <p>Threading: safe for use by several threads, by one for each partition.
  */
@@ -28,8 +28,6 @@ final class PartitionOpening {
     private final Consumer<PartitionKey> onLead;
 
     /**
-     * Makes it.
-     *
      * @param onFault is told when a replica stops, and why
      * @param onLead is told when a replica begins to lead
      */
@@ -49,10 +47,10 @@ final class PartitionOpening {
     }
 
     /**
-     * Opens one, unless its topic was deleted meanwhile: then its log may be deleted at the same time. What fails leaves nothing open.
+     * Opens a replica, unless its topic was deleted meanwhile, because the log may then be deleted concurrently. A failure leaves nothing open.
      *
      * @param mayBeNew see {@link io.gokafka.api.consensus.GroupSpec}
-     * @return is counted down when the replica knows a leader, or was not opened
+     * @return a latch that opens when the replica knows a leader, or was not opened
      */
     CountDownLatch open(ClusterImage.Topic topic, PartitionKey key, BooleanSupplier mayBeNew) {
         ClusterImage image = metadata.image();
@@ -96,7 +94,7 @@ final class PartitionOpening {
         return last == null ? 0 : last.term();
     }
 
-    /** Closes one that has failed, which may fail too. */
+    /** Closes a failed partition. A failure of the closing is only logged. */
     static void closeFailed(HostedPartition partition) {
         try {
             partition.close();

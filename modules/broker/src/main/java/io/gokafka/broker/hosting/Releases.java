@@ -48,7 +48,7 @@ final class Releases implements AutoCloseable {
     /**
      * Whether the log of a replica that is closed may be deleted. Until the replica was closed, a move back could make it a voter again. Blocks.
      *
-     * @param wasCut what {@link GroupTies#areCut} said; that decides where the leader is of an earlier version
+     * @param wasCut the result of {@link GroupTies#areCut}, which decides when the leader runs an earlier version
      */
     boolean isConfirmed(PartitionKey key, boolean wasCut) {
         try {

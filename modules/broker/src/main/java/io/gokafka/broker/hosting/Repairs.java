@@ -16,16 +16,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a replica whose log is damaged, or not the partition's any more, begins anew with an empty one, which its leader fills. The old
- * log is set aside.
+ * Decides when a damaged or diverged log is set aside and replaced by an empty log, which the leader fills.
  *
- * <p>It is one replica less that remembers what was acknowledged, until it has caught up: it does not vote as if it did. So a majority
- * of the replicas must be whole, as when disks are lost.
+ * <p>The replica forgets what it has acknowledged, so it does not vote until it has caught up. As with lost disks, a majority of the replicas must be
+ * intact.
  *
  * <p>Threading: safe for use by several threads.
  */
 public final class Repairs {
-    /** How often one log is repaired within {@link #WITHIN}; a disk that damages it more often is what needs repair. */
+    /** The most repairs of one log within {@link #WITHIN}. More damage than that points to a faulty disk. */
     static final int MOST = 3;
 
     static final Duration WITHIN = Duration.ofHours(1);
@@ -37,13 +36,13 @@ public final class Repairs {
     private final Consumer<LogId> keepEnd;
     private final Map<LogId, Deque<Instant>> done = new HashMap<>();
 
-    /** Of the logs of a storage. */
+    /** Repairs the logs of a storage. */
     public Repairs(Storage storage, InstantSource clock) {
         this(storage, clock, _ -> {});
     }
 
     /**
-     * Of the logs of a storage.
+     * Repairs the logs of a storage.
      *
      * @param keepEnd keeps the newest records of an intact log, because not every storage keeps a log that is set aside
      */
@@ -53,7 +52,7 @@ public final class Repairs {
         this.clock = clock;
     }
 
-    /** Whether a failure, or what caused it, is that bytes are not what was written. */
+    /** Whether a failure, or one of its causes, is a {@link CorruptLogException}. */
     public static boolean isDamage(Throwable failure) {
         for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CorruptLogException) {
@@ -63,14 +62,14 @@ public final class Repairs {
         return false;
     }
 
-    /** Whether a failure is that the log is of no use: damaged, or left behind when an operator let another replica lead without a majority. */
+    /** Whether a failure means that the log is unusable: damaged, or diverged after an unclean election. */
     static boolean isOfLog(Throwable failure) {
         return isDamage(failure) || failure instanceof ConsensusException.Diverged;
     }
 
     /**
-     * Whether beginning anew is a remedy, and counts it: not without other replicas, from which to get everything, and not more often
-     * than a sound disk makes it necessary.
+     * Whether the log may be replaced by an empty log; counts the repair if so. Refused without other replicas to copy from, and after {@link #MOST}
+     * recent repairs.
      *
      * @param others how many other replicas there are
      */
@@ -98,7 +97,7 @@ public final class Repairs {
         return true;
     }
 
-    /** Sets a log aside, which is closed. */
+    /** Sets a closed log aside. */
     public void setAside(LogId id, Throwable damage) {
         if (!isDamage(damage)) {
             keepEnd.accept(id);

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a broker says of replicas that do not take part: its own, and those that are behind in the partitions that it leads.
+ * A broker's report of replicas that are offline or out of sync: its own replicas, and lagging followers of the partitions that it leads.
  *
- * @param version another one whenever the broker has something else to say, also after its restart
- * @param missing the reasons, for people, by partition and by who has the replica
+ * @param version changes whenever the report changes, also after a restart of the broker
+ * @param missing the reasons as text, by partition and by the replica's broker
  * @param ended the terms that the broker leads no longer, where it knows no later leader
  */
 public record ReplicaReport(
@@ -63,7 +63,7 @@ public record ReplicaReport(
                         .toList());
     }
 
-    /** Why a replica does not take part, if it does not. */
+    /** Why a replica is offline or out of sync; empty when the report does not name the replica. */
     Optional<String> reason(PartitionKey partition, BrokerId replica) {
         return Optional.ofNullable(missing.getOrDefault(partition, Map.of()).get(replica));
     }

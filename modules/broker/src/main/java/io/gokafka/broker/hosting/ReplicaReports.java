@@ -13,8 +13,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Which replicas in the cluster do not take part, though their brokers may be reached: by what this broker sees, and by the reports of the
- * others. A broker that reports nothing, as those of earlier versions, is taken to be in order.
+ * The cluster's replicas that are offline or out of sync although their brokers may be reachable. The sources are this broker's state and the other
+ * brokers' reports. A broker without reports, such as one of an earlier version, counts as healthy.
  *
  * <p>Threading: safe for use by several threads. {@link ReplicaWatch} keeps it up to date.
  */
@@ -29,7 +29,7 @@ public final class ReplicaReports {
     private final AtomicLong changes = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    /** Begins after that of any life before: versions do not come as often as milliseconds pass. */
+    /** Starts above the versions from before a restart, because the version grows more slowly than the clock's milliseconds. */
     private long version = System.currentTimeMillis();
 
     private boolean closed;
@@ -56,11 +56,11 @@ public final class ReplicaReports {
     }
 
     /**
-     * Why a replica does not take part, if it is known that it does not.
+     * Why a replica is offline or out of sync; empty when no reason is known.
      *
      * @param self this broker
      * @param replica the broker that has the replica, which can be reached
-     * @param leader who leads the partition or did last, if known: its followers are its to judge
+     * @param leader the partition's current or last leader, if known; the leader decides which followers lag
      */
     public Optional<String> reason(BrokerId self, PartitionKey partition, BrokerId replica, Optional<BrokerId> leader) {
         Optional<String> own = replica.equals(self)
@@ -86,7 +86,7 @@ public final class ReplicaReports {
         return report != null && report.ended().getOrDefault(partition, Long.MIN_VALUE) >= term;
     }
 
-    /** Waits until this broker has something else to say than in the version that is known, though not for long; says it. */
+    /** Waits until this broker's report differs from version {@code known}, or the time is up. Returns the report. */
     public ReplicaReport await(BrokerId self, long known, Duration atMost) throws InterruptedException {
         long nanos = atMost.toNanos();
         long now;
@@ -102,7 +102,7 @@ public final class ReplicaReports {
         return own(self, now);
     }
 
-    /** What changes while this is put together is of the next version. */
+    /** Builds this broker's report. A concurrent change raises the version, and so is reported next time. */
     private ReplicaReport own(BrokerId self, long now) {
         Map<PartitionKey, Map<BrokerId, String>> missing = new HashMap<>();
         absences.all().forEach((key, absence) -> {
@@ -115,7 +115,7 @@ public final class ReplicaReports {
         return new ReplicaReport(now, missing, ended);
     }
 
-    /** Of a partition that this broker leads these followers are behind; none when it does not lead. */
+    /** Sets the lagging followers of a partition; empty when this broker does not lead the partition. */
     void areBehind(PartitionKey partition, Set<BrokerId> followers) {
         Set<BrokerId> before = followers.isEmpty() ? behind.remove(partition) : behind.put(partition, followers);
         if (!followers.equals(before == null ? Set.of() : before)) {
@@ -123,7 +123,7 @@ public final class ReplicaReports {
         }
     }
 
-    /** This broker leads a term no longer, and knows no later leader; empty when there is nothing to tell of the partition. */
+    /** Sets the term that this broker no longer leads, while no later leader is known. An empty term clears the entry. */
     void ended(PartitionKey partition, Optional<Long> term) {
         Long before = term.isPresent() ? ended.put(partition, term.get()) : ended.remove(partition);
         if (!term.equals(Optional.ofNullable(before))) {
@@ -131,7 +131,7 @@ public final class ReplicaReports {
         }
     }
 
-    /** Another broker has said something else. */
+    /** Stores another broker's report. */
     void told(BrokerId by, ReplicaReport report) {
         ReplicaReport before = others.put(by, report);
         if (before == null || before.version() != report.version()) {
@@ -139,13 +139,13 @@ public final class ReplicaReports {
         }
     }
 
-    /** Another broker says nothing any more. */
+    /** Drops another broker's report. */
     void isSilent(BrokerId broker) {
         others.remove(broker);
         changes.incrementAndGet();
     }
 
-    /** Nobody waits any longer. */
+    /** Ends all waits. */
     void close() {
         lock.lock();
         try {

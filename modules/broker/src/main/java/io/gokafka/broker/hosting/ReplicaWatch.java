@@ -23,11 +23,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps the {@link ReplicaReports} up to date: looks at the followers in partitions that this broker leads and where something was committed, and at
- * partitions that have lost their leader. It asks each other broker for its report. That one answers when it has something new to say, so a
- * cluster in order costs one question a broker and ten seconds.
+ * Keeps the {@link ReplicaReports} up to date. Checks the followers of changed partitions that this broker leads, and the partitions without a
+ * leader. Long-polls each other broker for its report, so a healthy cluster costs one request for each broker every ten seconds.
  *
- * <p>Threading: one worker looks at followers and after who is a member, another one for each broker asks it.
+ * <p>Threading: one worker checks followers and members. Each other broker is polled by a worker of its own.
  */
 public final class ReplicaWatch implements AutoCloseable {
     /** How long an answer is held back while there is nothing new. */
@@ -37,15 +36,15 @@ public final class ReplicaWatch implements AutoCloseable {
     private static final Duration LOOK = Duration.ofSeconds(2);
     private static final Duration ANSWERED_WITHIN = HELD.plusSeconds(5);
 
-    /** Between two questions: what changes meanwhile is told at once. */
+    /** The pause between two polls. Changes during the pause are reported together. */
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    /** A broker without reports may be replaced by one of a later version. */
+    /** The pause before a broker that supports no reports is asked again. That broker may be upgraded meanwhile. */
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
     /** Asks other brokers. */
     public interface Peer {
-        /** Asks one, and waits for its answer. */
+        /** Asks one broker, and waits for the answer. */
         DescribeReplicas.Result ask(BrokerId broker, DescribeReplicas question, Duration timeout)
                 throws InterruptedException;
     }
@@ -58,14 +57,14 @@ public final class ReplicaWatch implements AutoCloseable {
     private final ReplicaReports reports;
     private final FollowerWatch followers = new FollowerWatch();
 
-    /** Looked at in each pass: the metadata may name this broker only after it has stepped down. */
+    /** These partitions are checked in each pass, because the metadata may name this broker as leader only after it has stepped down. */
     private final Set<PartitionKey> withoutLeader = new HashSet<>();
 
     private final Map<BrokerId, Worker> asking = new HashMap<>();
     private final AtomicBoolean looksAtAll = new AtomicBoolean();
     private final Worker worker;
 
-    /** Starts it. */
+    /** Starts the worker. */
     public ReplicaWatch(
             BrokerId self, ClusterMetadata metadata, HostedPartitions hosted, Consensus consensus, Peer peer) {
         this.self = self;
@@ -75,11 +74,11 @@ public final class ReplicaWatch implements AutoCloseable {
         this.peer = peer;
         this.reports = hosted.reports();
         this.worker = Worker.start("replica-watch", LOOK, this::pass);
-        consensus.onReachableChange(brokers -> looksAtAll.set(true)); // who comes back may have lost its logs
+        consensus.onReachableChange(brokers -> looksAtAll.set(true)); // a returning broker may have lost its logs
     }
 
     private void pass() {
-        ClusterImage image = metadata.image(); // before the roles are read: a term that it names has begun by then
+        ClusterImage image = metadata.image(); // before the roles are read, so that the image's terms have begun
         followMembers(image);
         Set<PartitionKey> stirred = hosted.stirred().take();
         if (looksAtAll.getAndSet(false)) {
@@ -103,7 +102,7 @@ public final class ReplicaWatch implements AutoCloseable {
         }
     }
 
-    /** The term in which this broker leads, as those think that have no replica. */
+    /** The term in which the metadata names this broker as leader. Brokers without a replica rely on that entry. */
     private Optional<Long> lastTermLed(ClusterImage image, PartitionKey key) {
         return Optional.ofNullable(image.leaders().get(key))
                 .filter(leader -> leader.broker().equals(self))
@@ -128,7 +127,7 @@ public final class ReplicaWatch implements AutoCloseable {
                 member, id -> Worker.start("replica-reports-" + id, PAUSE, new Question(id)::ask)));
     }
 
-    /** What is asked of one broker again and again; for its worker. */
+    /** Polls one broker for its report; for that broker's worker. */
     private final class Question {
         private final BrokerId broker;
         private long known;

@@ -26,19 +26,19 @@ final class ReportPause {
         this.toCome = toCome;
     }
 
-    /** For a leader that has been queued. */
+    /** A leader was queued for the next report. */
     void added(ReportLeaders.Led led) {
         if (led.term() > FIRST_TERM) {
             urgent.release();
         }
     }
 
-    /** Before the next leaders are taken from the queue. */
+    /** Call this before the next leaders are taken from the queue. */
     void taking() {
         urgent.drainPermits();
     }
 
-    /** Waits after a report. Who creates one small topic after the other is not held up. */
+    /** Pauses after a report, but only while many replicas are yet to be opened. So creating small topics one by one is not slowed. */
     void after(List<ReportLeaders.Led> reported) throws InterruptedException {
         if (toCome.getAsInt() > Creations.AT_ONCE && reported.stream().allMatch(led -> led.term() == FIRST_TERM)) {
             var _ = urgent.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);

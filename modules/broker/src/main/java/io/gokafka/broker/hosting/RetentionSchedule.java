@@ -10,7 +10,7 @@ import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
 
 /**
- * Has each partition delete what its retention says, now and then: those that this broker leads decide, the others follow.
+ * Runs each partition's retention periodically. The leaders decide what to delete, and the followers apply that.
  *
  * <p>Threading: one worker, one partition after the other.
  */
@@ -20,7 +20,7 @@ public final class RetentionSchedule implements AutoCloseable {
     private final HostedPartitions hosted;
     private final Worker worker;
 
-    /** Starts it; it looks at once, and then at an interval. */
+    /** Starts the worker, which checks at once and then periodically. */
     public RetentionSchedule(HostedPartitions hosted, CheckIntervals intervals) {
         this.hosted = hosted;
         this.worker = Worker.start("retention", intervals.retention(), this::pass);
@@ -34,7 +34,7 @@ public final class RetentionSchedule implements AutoCloseable {
         }
     }
 
-    /** One that is being closed, or whose group changes, is looked at again in the next pass. */
+    /** A partition that is closing, or whose group is changing, is checked again in the next pass. */
     private static void maintain(Partition partition) {
         try {
             HostedPartitions.maintain(partition);

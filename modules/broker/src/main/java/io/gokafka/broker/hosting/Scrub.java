@@ -18,11 +18,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Looks for damage that nobody has met yet: reads each log of this broker once an interval, slowly. A replica whose log is damaged
- * stops, and is repaired like any other that does.
+ * Finds latent damage: reads each log of this broker slowly, once in each interval. A replica with a damaged log stops, and is repaired as usual.
  *
- * <p>When a log was read last is not remembered over a restart: then each is due at a time within the interval that chance decides, so
- * that brokers which are often restarted come round too, and never all logs are due at once.
+ * <p>The time of a log's last check is not stored. After a restart each log is due at a random time within the interval. So brokers that restart
+ * often still check their logs, and the logs are never all due at once.
  *
  * <p>Threading: one thread at a time calls {@link #pass}; {@link #start} makes a worker for it.
  */
@@ -66,9 +65,9 @@ public final class Scrub {
     }
 
     /**
-     * Starts a worker that does it.
+     * Starts a worker that scrubs the logs.
      *
-     * @param replicas those that are there now
+     * @param replicas the replicas that are open now
      * @param bytesPerSecond more than 0
      * @param interval how often each log is read
      */
@@ -117,7 +116,7 @@ public final class Scrub {
         }
     }
 
-    /** That may be for want of something else than a sound disk, open files say: so the operator is told, and the replica goes on. */
+    /** A read may fail without damage, as for lack of file descriptors. So the operator is warned, and the replica goes on. */
     private void unread(Replica replica, StorageException why) {
         if (replicas.get().contains(replica) && replica.fault().isEmpty()) {
             unread++;

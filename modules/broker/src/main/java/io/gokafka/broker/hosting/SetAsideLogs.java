@@ -21,22 +21,21 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Deletes what was set aside of damaged logs: when the replica that began anew has been whole for a day; and before that when the
- * disk has less than its reserve, for then the replica could not become whole, provided that its group has a leader, which has
- * everything.
+ * Deletes damaged logs that were set aside, once the new replica has been caught up for a day. A log is deleted earlier when the disk is below its
+ * reserve, because the replica could not catch up then. Both cases need a leader, which has all committed entries.
  *
- * <p>Since when a replica is whole is not remembered over a restart.
+ * <p>The day begins anew after a restart.
  *
  * <p>Threading: one thread at a time calls {@link #pass}; {@link #start} makes a worker for it.
  */
 public final class SetAsideLogs {
-    /** For how long there is something for people to look at. */
+    /** How long a damaged log stays for inspection after its replica has caught up. */
     static final Duration KEPT = Duration.ofDays(1);
 
     private static final System.Logger LOG = System.getLogger(SetAsideLogs.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** A replica of which an older log is kept in a place. */
+    /** A replica whose old log is set aside at {@code place}. */
     private record BegunAnew(Replica replica, Path place, boolean whole) {}
 
     private final Storage storage;
@@ -53,9 +52,9 @@ public final class SetAsideLogs {
     }
 
     /**
-     * Starts a worker that does it.
+     * Starts a worker that deletes the logs.
      *
-     * @param replicas those that are there now
+     * @param replicas the replicas that are open now
      */
     public static Worker start(Storage storage, Supplier<Collection<Replica>> replicas, Room room) {
         SetAsideLogs logs = new SetAsideLogs(storage, replicas, room, InstantSource.system());
@@ -73,7 +72,7 @@ public final class SetAsideLogs {
             }
         }
         wholeSince.keySet().retainAll(all.stream().map(BegunAnew::replica).collect(Collectors.toSet()));
-        all.sort(Comparator.comparing(BegunAnew::whole).reversed()); // so that the others' stay if they can
+        all.sort(Comparator.comparing(BegunAnew::whole).reversed()); // caught-up replicas' old logs go first
         all.forEach(this::consider);
     }
 
@@ -87,7 +86,7 @@ public final class SetAsideLogs {
         }
     }
 
-    /** Whether the disk has less than its reserve even now: what was deleted a moment ago may be enough. */
+    /** Whether the disk is still below its reserve. Queries the disk, because the last deletion may have freed enough. */
     static boolean isShort(Room room) {
         return !room.isThere() && !room.leavesReserve(0);
     }

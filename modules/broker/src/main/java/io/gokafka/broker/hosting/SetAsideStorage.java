@@ -17,12 +17,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the folder of a whole storage that was set aside for its damage, as {@link SetAsideLogs} does what was set aside of single logs:
- * when all replicas of the broker have been whole for a day; and before that when the disk has less than its reserve, provided that
- * each of their groups has a leader, which has everything. While one has none, as the only replica of a partition, all of it stays.
+ * Deletes the folder of a damaged storage that was set aside, as {@link SetAsideLogs} does for single logs. The folder goes when all replicas of the
+ * broker have been caught up for a day, or earlier when the disk is below its reserve. Every group needs a leader, which has all committed entries.
+ * While a group has none, as when the only replica was lost, the whole folder stays.
  *
- * <p>Not within an hour, as long as its time has a second damage refused (see the lifecycle's {@code StorageRepair}). Since when replicas are
- * whole is not remembered over a restart.
+ * <p>The folder stays for at least an hour, because the lifecycle's {@code StorageRepair} refuses a second repair by the folder's time. The day
+ * begins anew after a restart.
  *
  * <p>Threading: one thread at a time calls {@link #pass}; {@link #start} makes a worker for it.
  */
@@ -49,18 +49,18 @@ public final class SetAsideStorage {
     }
 
     /**
-     * Starts a worker that does it.
+     * Starts a worker that deletes the folder.
      *
-     * @param place of the folder, which need not be there
-     * @param replicas those that are there now
-     * @param all whether these are all that this broker is to have
+     * @param place the folder, which need not exist
+     * @param replicas the replicas that are open now
+     * @param all whether all replicas that are assigned to this broker are open
      */
     public static Worker start(Path place, Supplier<Collection<Replica>> replicas, BooleanSupplier all, Room room) {
         SetAsideStorage storage = new SetAsideStorage(place, replicas, all, room, InstantSource.system());
         return Worker.start("set-aside-storage", INTERVAL, storage::pass);
     }
 
-    /** Deletes it if it need not be kept any more. What fails is tried again in the next pass. */
+    /** Deletes the folder when it is no longer needed. A failed deletion is tried again in the next pass. */
     void pass() {
         try {
             if (Files.isDirectory(place)) {

@@ -30,7 +30,7 @@ public record SetAsideUpkeep(
         DiskSpace space,
         long maxBytes,
         InstantSource clock) {
-    /** Between two passes. */
+    /** The time between two passes. */
     public static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final System.Logger LOG = System.getLogger(SetAsideUpkeep.class.getName());
@@ -39,7 +39,7 @@ public record SetAsideUpkeep(
     private static final int DISK_PART = 20;
 
     /**
-     * Looks once.
+     * Runs one pass.
      *
      * @param isCurrent whether the metadata has all that happened before this broker's start
      */
@@ -78,7 +78,7 @@ public record SetAsideUpkeep(
         disks.warn("orphans", warning);
     }
 
-    /** The oldest cut records, as far as they are too old, too large or too many. Pure. */
+    /** The oldest files of cut records that exceed the limits of age, size or number. Pure. */
     static List<Item> beyondBounds(List<Item> oldestFirst, long maxBytes, Instant now) {
         List<Item> beyond = new ArrayList<>();
         long bytes = 0;

@@ -11,8 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions in which something has happened since somebody looked last: so nobody has to look at all of them. A commit costs no more than
- * to read a flag.
+ * Collects the partitions whose replicas have changed, so that a pass need not check all partitions. A commit costs one read of a flag.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -55,14 +54,14 @@ final class Stirred {
         }
     }
 
-    /** What notes that something happens in a partition. That it is opened counts, too. */
+    /** The listener that marks a partition as changed. The partition starts as changed, because opening counts as a change. */
     ReplicaListener of(PartitionKey key) {
         Mark mark = new Mark(key);
         mark.set();
         return mark;
     }
 
-    /** Those partitions; what happens in them from now on is told by the next call. */
+    /** Takes the changed partitions. The next call returns later changes. */
     Set<PartitionKey> take() {
         Set<PartitionKey> taken = new HashSet<>();
         for (@Nullable Mark mark = marks.poll(); mark != null; mark = marks.poll()) {

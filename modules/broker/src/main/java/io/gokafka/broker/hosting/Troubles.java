@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Judges what has stopped a replica or kept it from being opened, says what helps, and notes why the partition does not work meanwhile.
+ * Chooses the remedy for a replica that has stopped or cannot be opened, and records why the partition does not work meanwhile.
  *
  * <p>Threading: for the worker of the {@link PartitionHost}, except {@link #isLost}.
  */
@@ -22,15 +22,14 @@ final class Troubles {
     private static final System.Logger LOG = System.getLogger(Troubles.class.getName());
     private static final String SUCCESSOR = "another broker to lead it, before its old log is set aside";
 
-    /** What helps. */
     enum Remedy {
-        /** Nothing yet: it is to be looked at again. */
+        /** Check again later. */
         WAIT,
-        /** To open the same log, as after a crash. */
+        /** Reopen the same log, as after a crash. */
         OPEN,
-        /** To set the log aside, and get everything from the others. */
+        /** Set the log aside, and copy everything from the other replicas. */
         BEGIN_ANEW,
-        /** Nothing that this broker can do. */
+        /** This broker cannot repair the replica. */
         NONE
     }
 
@@ -42,7 +41,7 @@ final class Troubles {
     private final Absences absences;
     private final Set<PartitionKey> broken = new HashSet<>();
     private final Set<PartitionKey> waiting = new HashSet<>();
-    /** Whose logs were set aside: what was acknowledged was in them. */
+    /** The partitions whose logs were set aside, together with their acknowledged records. */
     private final Set<PartitionKey> lost = ConcurrentHashMap.newKeySet();
 
     Troubles(BrokerId self, ClusterMetadata metadata, GroupTies ties, Repairs repairs, Room room, Absences absences) {
@@ -54,41 +53,37 @@ final class Troubles {
         this.absences = absences;
     }
 
-    /** Whether nothing helps. */
+    /** Whether the replica has a fault without a remedy. */
     boolean isBroken(PartitionKey key) {
         return broken.contains(key);
     }
 
-    /** Whether the log was set aside, with what was acknowledged; for any thread. */
+    /** Whether the partition's log was set aside, together with its acknowledged records; for any thread. */
     boolean isLost(PartitionKey key) {
         return lost.contains(key);
     }
 
-    /** Its log is set aside from now on. */
+    /** Records that the partition's log is being set aside. */
     void lose(PartitionKey key) {
         lost.add(key);
         waiting.remove(key);
         absences.begin(key, new Absence("its log was damaged, and it begins anew", false));
     }
 
-    /**
-     * It is about to be opened; why it was not until now stays the reason.
-     *
-     * @param isStored whether its log is here
-     */
+    /** Records that the replica is being opened, unless an earlier reason is recorded. {@code isStored} says whether the log exists here. */
     void opening(PartitionKey key, boolean isStored) {
         if (!absences.has(key)) {
             absences.begin(key, new Absence("it is being opened", !isLost(key), isStored));
         }
     }
 
-    /** It works. */
+    /** The replica works again. */
     void areOver(PartitionKey key) {
         waiting.remove(key);
         absences.end(key);
     }
 
-    /** It is not to be here any more. */
+    /** The replica no longer belongs on this broker. */
     void forget(PartitionKey key) {
         areOver(key);
         broken.remove(key);
@@ -96,9 +91,9 @@ final class Troubles {
     }
 
     /**
-     * What helps one that could not be opened; to wait means to open it again.
+     * The remedy for a replica that could not be opened. {@code WAIT} means that the opening is tried again.
      *
-     * @param isAnew whether its log had just been set aside
+     * @param isAnew whether the replica's log had just been set aside
      */
     Remedy afterOpening(ClusterImage.Topic topic, PartitionKey key, RuntimeException failure, boolean isAnew) {
         Optional<Shortage> shortage = Shortage.of(failure);
@@ -118,11 +113,7 @@ final class Troubles {
         return remedy;
     }
 
-    /**
-     * What helps one that has stopped.
-     *
-     * @param lastTerm that of its log
-     */
+    /** The remedy for a replica that has stopped. {@code lastTerm} is the last term of its log. */
     Remedy afterFault(ClusterImage.Topic topic, PartitionKey key, Throwable fault, long lastTerm) {
         Optional<Shortage> shortage = Shortage.of(fault);
         if (shortage.isPresent()) {
@@ -131,7 +122,7 @@ final class Troubles {
         }
         Remedy remedy = ofLog(topic, key, lastTerm, fault);
         if (remedy == Remedy.NONE) {
-            giveUp(key, fault); // it stays, and says so
+            giveUp(key, fault); // the replica stays stopped, and is reported
         }
         return remedy;
     }
@@ -146,14 +137,14 @@ final class Troubles {
                 : Remedy.NONE;
     }
 
-    /** Whether a damaged log may be the only one that has what was acknowledged, for as long as nobody else leads. */
+    /** Whether an unusable log may be the only copy of acknowledged records, because no other broker has become leader. */
     private boolean isNeeded(ClusterImage.Topic topic, PartitionKey key, long lastTerm, Throwable failure) {
         return Repairs.isOfLog(failure)
                 && others(topic, key) > 0
                 && !(metadata.isOfThisLife() && ties.haveSuccessor(metadata.image(), key, lastTerm));
     }
 
-    /** How many other brokers are to have a replica. */
+    /** How many other brokers have a replica assigned. */
     private int others(ClusterImage.Topic topic, PartitionKey key) {
         return (int) topic.replicas(key.partition()).stream()
                 .filter(replica -> !replica.equals(self))
@@ -170,7 +161,7 @@ final class Troubles {
                 text(why));
     }
 
-    /** What has failed, and what that came of. */
+    /** A failure's message, with its root cause. */
     private static String text(Throwable why) {
         Throwable root = why;
         while (root.getCause() != null) {

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Makes the voters of the groups that this broker leads those that the metadata names: a group changes them one at a time, and what
- * fails is tried again in the next pass.
+ * Changes the voters of the groups that this broker leads to those in the metadata. A group changes one voter at a time. A failed change is tried
+ * again in the next pass.
  *
  * <p>For the worker of the {@link PartitionHost}.
  */
@@ -26,16 +26,12 @@ final class VotersAlignment {
 
     private final Consumer<PartitionKey> onChanged;
 
-    /**
-     * Makes it.
-     *
-     * @param onChanged is told, on any thread, of a group whose voters were changed
-     */
+    /** @param onChanged is told, on any thread, of a group whose voters were changed */
     VotersAlignment(Consumer<PartitionKey> onChanged) {
         this.onChanged = onChanged;
     }
 
-    /** Returns whether there is nothing to change, until this broker begins to lead or others are wanted. */
+    /** Starts a change of voters if needed. Returns whether no check is needed until this broker becomes leader or the wanted voters change. */
     boolean align(PartitionKey key, Replica replica, List<BrokerId> replicas, BalanceImage balance) {
         List<BrokerId> asked = changing.get(key);
         if (!replica.isLeader()) {

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Aborted transactions in the order of their markers. Full blocks of them are packed as differences, which takes 5 to 15 bytes for each instead
- * of 50.
+ * Aborted transactions in the order of their markers. Full blocks are delta-encoded, which takes 5 to 15 bytes a transaction instead of 50.
  *
  * <p>Threading: for one thread at a time.
  */
@@ -26,17 +25,17 @@ final class AbortedIndex {
 
     private final ArrayList<Block> blocks = new ArrayList<>();
 
-    /** Those behind the last block. */
+    /** The transactions after the last full block. */
     private final List<Aborted> tail = new ArrayList<>();
 
-    /** How many at the beginning are forgotten; less than a block. */
+    /** How many transactions at the start of the first block are forgotten; less than a block. */
     private int forgotten;
 
     int size() {
         return blocks.size() * BLOCK + tail.size() - forgotten;
     }
 
-    /** Adds one whose marker stands behind all others. */
+    /** Adds a transaction, whose marker must come after all other markers. */
     void add(Aborted aborted) {
         tail.add(aborted);
         if (tail.size() == BLOCK) {
@@ -45,7 +44,7 @@ final class AbortedIndex {
         }
     }
 
-    /** The marker of the last one; -1 when there is none. */
+    /** The offset of the last marker; -1 when the index is empty. */
     long lastMarker() {
         if (size() == 0) {
             return -1;
@@ -53,13 +52,13 @@ final class AbortedIndex {
         return tail.isEmpty() ? blocks.getLast().lastMarker() : tail.getLast().markerOffset();
     }
 
-    /** The one at a position, from 0 to below {@link #size}. */
+    /** The transaction at a position, from 0 to below {@link #size}. */
     Aborted get(int position) {
         int at = forgotten + position;
         return block(at / BLOCK).get(at % BLOCK);
     }
 
-    /** The position of the first one whose marker stands at an offset or later; {@link #size} when there is none. */
+    /** The position of the first transaction whose marker is at or after an offset; {@link #size} when there is none. */
     int firstEndingFrom(long offset) {
         int low = 0;
         int high = blocks.size();
@@ -78,7 +77,7 @@ final class AbortedIndex {
         return Math.max(0, before - forgotten);
     }
 
-    /** Those from a position on, unpacked block by block as they are iterated. Good until the next change. */
+    /** The transactions from a position on, unpacked block by block. Valid until the next change. */
     Iterable<Aborted> from(int position) {
         int at = forgotten + position;
         return () -> Stream.iterate(at / BLOCK, block -> block <= blocks.size(), block -> block + 1)
@@ -86,7 +85,7 @@ final class AbortedIndex {
                 .iterator();
     }
 
-    /** Forgets those whose markers stand below an offset. */
+    /** Forgets the transactions whose markers are below an offset. */
     void forgetBelow(long offset) {
         forgotten += firstEndingFrom(offset);
         if (forgotten >= BLOCK) {
@@ -134,7 +133,7 @@ final class AbortedIndex {
         return all;
     }
 
-    /** Writes a number with seven bits a byte, and its sign in the lowest bit. */
+    /** Writes a zigzag varint: seven bits a byte, with the sign in the lowest bit. */
     private static void put(ByteBuffer bytes, long number) {
         long rest = (number << 1) ^ (number >> (Long.SIZE - 1));
         while ((rest & ~LOW_BITS) != 0) {

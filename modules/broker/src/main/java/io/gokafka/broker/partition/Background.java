@@ -4,19 +4,18 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How partitions do something beside their callers, and how time runs out for them: a broker does it with threads, a simulation when
- * it likes.
+ * Runs the background tasks and timeouts of partitions. A broker uses threads; a simulation uses its own scheduler.
  *
  * <p>Threading: safe for use by several threads.
  */
 public interface Background {
-    /** Runs a task soon, which may block. */
+    /** Runs a task soon. The task may block. */
     void run(String name, Runnable task);
 
     /** Fails a future with {@link java.util.concurrent.TimeoutException} unless it is done in time; returns it. */
     <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, Duration atMost);
 
-    /** A virtual thread a task, and the system's time. */
+    /** Uses one virtual thread for each task, and the system's clock. */
     static Background threads() {
         return new Background() {
             @Override

@@ -9,7 +9,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.topic.TopicConfig;
 
-/** What a batch from a client must be like, with the errors that Apache Kafka gives. {@link RecordRules} checks the records. */
+/** Validates a produced batch, with the errors that Apache Kafka gives. {@link RecordRules} checks the records. */
 final class BatchRules {
     private BatchRules() {}
 

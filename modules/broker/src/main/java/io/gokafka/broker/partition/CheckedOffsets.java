@@ -8,34 +8,30 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Which part of a log was appended or read and found good a short while ago: it is still in memory, most likely, and is not checked
- * again. After {@link #REMEMBERED} all is forgotten, as memory makes room and what is read next may come from the disk.
+ * The offset ranges of a log that were recently appended or verified. Such ranges are probably still in the page cache, and are not verified again.
+ * All ranges are forgotten after {@link #REMEMBERED}, because a later read may come from the disk.
  *
- * <p>Bounded: of more than {@link #MOST} ranges the lowest is forgotten. Threading: safe for use by several threads.
+ * <p>Beyond {@link #MOST} ranges, the lowest range is forgotten. Threading: safe for use by several threads.
  */
 final class CheckedOffsets {
     static final Duration REMEMBERED = Duration.ofMinutes(10);
     static final int MOST = 64;
 
     private final InstantSource clock;
-    /** First offset to the offset after the last; they neither meet nor overlap. */
+    /** Maps each range's first offset to the offset after its last. Ranges neither touch nor overlap. */
     private final NavigableMap<Long, Long> ranges = new TreeMap<>();
 
     private Instant since;
     private long appendedFrom;
 
-    /** @param endOffset the log's end: what comes later is checked before it is appended */
+    /** @param endOffset the log's end; later batches are verified before they are appended */
     CheckedOffsets(InstantSource clock, long endOffset) {
         this.clock = clock;
         this.since = clock.instant();
         this.appendedFrom = endOffset;
     }
 
-    /**
-     * A part of a log that is to be read.
-     *
-     * @param end where it ends: all of it is good, or none of it known to be
-     */
+    /** A range of a log up to {@code end}. The whole range is verified if {@code good}; otherwise no part of the range is. */
     record Part(boolean good, long end) {}
 
     /** The part that begins at an offset. */
@@ -56,7 +52,7 @@ final class CheckedOffsets {
         return new Part(false, next == null ? appendedFrom : Math.min(next, appendedFrom));
     }
 
-    /** Offsets are good, from the first one to before {@code end}. */
+    /** Marks the offsets from {@code first} to before {@code end} as verified. */
     synchronized void add(long first, long end) {
         Map.Entry<Long, Long> before = ranges.floorEntry(first);
         long from = before != null && before.getValue() >= first ? before.getKey() : first;

@@ -24,8 +24,8 @@ final class CheckedProposals {
     }
 
     /**
-     * Begins a check, and returns the term that its proposal is made for. When that term differs from the one before, no proposal is open,
-     * and the log alone says what became of them.
+     * Begins a check, and returns the term for its proposal. When the term changes, no proposal is open, and the log alone shows which earlier
+     * proposals were appended.
      */
     long beginCheck(Role.Leader leader) {
         if (open.get() == 0) {

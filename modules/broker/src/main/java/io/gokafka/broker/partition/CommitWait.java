@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for the commit of what is in a leader's log already. */
+/** Waits for the commit of entries that are in the leader's log already. */
 final class CommitWait {
     private final Replica replica;
     private final long term;
@@ -19,8 +19,8 @@ final class CommitWait {
     }
 
     /**
-     * Completes when an offset is committed; with false when the time is up, or the replica does not lead in a term any more: then
-     * another leader may have put something else at that offset.
+     * Completes with true when the high watermark reaches {@code nextOffset}. Completes with false on a timeout, or when the replica stops leading
+     * the term, because another leader may have replaced the entries.
      */
     static CompletableFuture<Boolean> start(
             Replica replica, long term, long nextOffset, Duration atMost, Background background) {
@@ -41,7 +41,7 @@ final class CommitWait {
 
     private void look() {
         boolean reached = replica.highWatermark().offset() >= nextOffset;
-        // Looked at after the offset: a role is reported before the commits made in it.
+        // The role is read after the offset: a new role is reported before the commits of that role.
         if (!replica.leadsIn(term)) {
             committed.complete(false);
         } else if (reached) {

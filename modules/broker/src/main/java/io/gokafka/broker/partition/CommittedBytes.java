@@ -1,16 +1,16 @@
 package io.gokafka.broker.partition;
 
 /**
- * Counts the bytes of a log that are committed, so that a reader who waits for many knows without reading when there can be so many.
- * It only grows, and may count some bytes early, but none late: what is in flight is noted in a few steps. After that it does not grow when
- * they are committed.
+ * Counts the committed bytes of a log, so that a fetch can wait for its minimum size without reading. The count only grows. It may include bytes
+ * early but never late, because uncommitted batches are tracked in at most {@link #STEPS} steps. Bytes that were counted early are not counted again
+ * at their commit.
  *
  * <p>Threading: {@link #total} for any thread, the rest for one at a time.
  */
 final class CommittedBytes {
     private static final int STEPS = 256;
 
-    /** A ring that grows up to {@link #STEPS}: most of many partitions never have much in flight. */
+    /** A ring buffer that grows up to {@link #STEPS}, because most partitions never have much in flight. */
     private long[] baseOffsets = new long[2];
 
     private long[] totals = new long[2];
@@ -19,12 +19,11 @@ final class CommittedBytes {
     private long appended;
     private volatile long committed;
 
-    /** The count; differences of it mean something, its value does not. */
+    /** The count. Only the difference between two counts has a meaning. */
     long total() {
         return committed;
     }
 
-    /** A batch was appended. */
     void appended(long baseOffset, int bytes) {
         appended += bytes;
         if (size == totals.length && size < STEPS) {
@@ -48,13 +47,13 @@ final class CommittedBytes {
         return larger;
     }
 
-    /** What was in flight may be gone: it counts as if it were committed, so that nothing counts late. */
+    /** The log was truncated or reset. The uncommitted bytes count as committed, so that no byte counts late. */
     void rewritten() {
         size = 0;
         committed = appended;
     }
 
-    /** What stands below an offset is committed. */
+    /** Counts the batches below the high watermark. */
     void committed(long highWatermark) {
         long total = committed;
         while (size > 0 && baseOffsets[first] < highWatermark) {

@@ -5,8 +5,7 @@ import java.util.Deque;
 import java.util.function.BinaryOperator;
 
 /**
- * What entries of a log say of it, as where it starts, or up to where it is to be compacted: that of the entries which are committed.
- * Those that are appended and not committed wait here. It never goes back.
+ * A value that log entries set, such as the log start offset. An entry takes effect only when it is committed. The value never goes back.
  *
  * <p>Threading: {@link #get} for any thread, the rest for one at a time.
  */
@@ -17,32 +16,28 @@ final class CommittedMark<T> {
     private final BinaryOperator<T> together;
     private volatile T value;
 
-    /**
-     * Before any entry says so.
-     *
-     * @param together what two of them come to
-     */
+    /** @param together merges the current value with an entry's value */
     CommittedMark(T none, BinaryOperator<T> together) {
         this.value = none;
         this.together = together;
     }
 
-    /** What it is now. */
+    /** The committed value. */
     T get() {
         return value;
     }
 
-    /** An entry says so, and is not known to be committed. */
+    /** An entry with a new value was appended, and is not known to be committed. */
     void appended(long index, T newValue) {
         pending.addLast(new Pending<>(index, newValue));
     }
 
-    /** What is appended and not committed may be gone. */
+    /** Forgets the uncommitted entries, which may have been truncated. */
     void forgetPending() {
         pending.clear();
     }
 
-    /** A snapshot says so, which is of what is committed. */
+    /** Merges a committed value, such as a snapshot's. */
     void restored(T newValue) {
         value = together.apply(value, newValue);
     }

@@ -27,8 +27,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Compacts a partition: its leader proposes what is to be compacted, and every replica does so to its own log once that is committed.
- * See {@code docs/internals.md}.
+ * Compacts a partition. The leader proposes a compaction mark, and every replica compacts its own log once the mark is committed. See
+ * {@code docs/internals.md}.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -49,9 +49,7 @@ final class Compaction {
     private volatile CompletableFuture<Proposal.Entry> underway = CompletableFuture.completedFuture(null);
 
     /**
-     * Of a replica.
-     *
-     * @param canCompact whether its storage can
+     * @param canCompact whether the replica's storage supports compaction
      * @param dueOffset the first record that is not due. Such a record is not compacted, and replaces no earlier record
      */
     Compaction(
@@ -68,8 +66,8 @@ final class Compaction {
     }
 
     /**
-     * Proposes to compact more of the log when it is time for it and this replica leads. That is not before this replica has
-     * done what was decided last, unless the partition is short of room for aborted transactions.
+     * On the leader, proposes the next compaction mark when one is due. The leader first compacts up to the last mark, unless the partition is short
+     * of room for aborted transactions.
      */
     void decide(TopicConfig config) {
         if (!config.cleanup().compacts() || !canCompact || !replica.isLeaderReady() || !underway.isDone()) {
@@ -97,11 +95,10 @@ final class Compaction {
     }
 
     /**
-     * Lets this replica get rid of aborted transactions although nothing is written. The replica forgets the obsolete transactions.
-     * When room for aborted transactions is short and the mark lies in the active segment, the next entry seals that segment. That entry may
-     * be the next mark.
+     * Lets this replica get rid of aborted transactions although nothing is written. The replica forgets the obsolete transactions. When room for
+     * aborted transactions is short and the mark lies in the active segment, the next entry seals that segment. That entry may be the next mark.
      *
-     * @param usual how the log is kept otherwise
+     * @param usual the log's normal configuration
      */
     void shedAborted(Supplier<LogConfig> usual) {
         CompactionMark mark = tracker.compactionMark();
@@ -130,7 +127,7 @@ final class Compaction {
                 log.segments(), start, Math.min(stable, dueOffset.getAsLong()), heldByAll(), oldest);
     }
 
-    /** The offset below which every replica of the group is known to have the log; 0 when one is not known of. */
+    /** The offset below which every replica is known to have the log; 0 when a voter's match index is unknown. */
     private long heldByAll() {
         Optional<GroupStatus> status = replica.status().filter(GroupStatus::isLeader);
         if (status.isEmpty()) {
@@ -143,7 +140,7 @@ final class Compaction {
                 index = Math.min(index, status.get().matchIndex().getOrDefault(voter, 0L));
             }
         }
-        for (long match : status.get().matchIndex().values()) { // of those too that are about to become voters
+        for (long match : status.get().matchIndex().values()) { // includes learners
             index = Math.min(index, match);
         }
         return replica.log()
@@ -152,7 +149,7 @@ final class Compaction {
                 .orElse(0L);
     }
 
-    /** Bytes of this replica's log that are to be compacted and can be now; more or less. */
+    /** The approximate bytes of this replica's log that can be compacted now. */
     long backlog() {
         long to = target();
         long from = compacted();
@@ -166,11 +163,11 @@ final class Compaction {
     }
 
     /**
-     * Does one round of what was decided, as far as it may; returns whether another is needed. May take long, but stops soon when it
-     * is told to.
+     * Runs one round of compaction towards the committed mark, and returns whether another round is needed. May take long, but stops soon after
+     * {@code stopped} says so.
      *
      * @param keyBytes memory for keys
-     * @throws io.gokafka.api.storage.StorageException when reading or writing fails: it can be tried again
+     * @throws io.gokafka.api.storage.StorageException when reading or writing fails; the round can be tried again
      */
     boolean clean(long keyBytes, long segmentBytes, BooleanSupplier stopped) {
         cleaning.lock();
@@ -209,7 +206,7 @@ final class Compaction {
         }
     }
 
-    /** The reserve is for what cannot wait; compaction can, and says so once. */
+    /** Compaction can wait, so it must not use the disk's reserve. Logs once when the wait begins, and once when it ends. */
     private boolean leavesReserve(long bytes) {
         boolean leaves = services.room().leavesReserve(bytes);
         if (leaves == waitsForSpace) {
@@ -226,10 +223,10 @@ final class Compaction {
         return leaves;
     }
 
-    /** Ends what it does, and does no more. */
+    /** Stops the running round, and prevents further rounds. */
     void close() {
         closed = true;
-        cleaning.lock(); // when whoever cleans has taken note
+        cleaning.lock(); // waits for the running round to stop
         try {
             LOG.log(Level.DEBUG, "{0} is not compacted any more", replica.id());
         } finally {
@@ -249,8 +246,8 @@ final class Compaction {
     }
 
     /**
-     * The last entry that may be compacted now, with all before it. The next start reads what is behind the snapshot, for the state of
-     * the partition is made of it: that must stay as it is. So must what may yet be taken back, or is written to.
+     * The last index that may be compacted now. Entries after the snapshot must stay, because the next start rebuilds the partition's state from
+     * them. Entries that are uncommitted, not durable or in the active segment must stay too.
      */
     private long target() {
         long upTo = tracker.compactionMark().upTo();
@@ -283,7 +280,7 @@ final class Compaction {
         return log.entryAtOffset(offset).map(entry -> entry.index() - 1).orElse(bounds.lastIndex());
     }
 
-    /** The index, or that of the entry before when it is within a hole. */
+    /** The index itself, or the index before the hole when the index lies inside a hole and is not the hole's last. */
     private long whole(long index) {
         return replica.log()
                 .entryAtIndex(index)

@@ -26,12 +26,12 @@ public record CopyHistory(
      */
     public record Seal(long endOffset, int abortedTransactions) {}
 
-    /** Before the log's first note is applied. */
+    /** The history before the log's first note is applied. */
     static CopyHistory beginningWith(CopyNote note) {
         return new CopyHistory(note, CopyNote.NO_EPOCH, false, 0, Optional.empty(), false);
     }
 
-    /** After a note at an offset, where so many transactions are open. */
+    /** The history after a note at an offset. */
     CopyHistory after(CopyNote next, long offset, int openTransactions) {
         Optional<Seal> sealed = seal.isEmpty() && next.stage() == CopyNote.Stage.SEALING
                 ? Optional.of(new Seal(offset, openTransactions))
@@ -39,7 +39,7 @@ public record CopyHistory(
         return new CopyHistory(next, lastEpoch, hasRecords, gapsBelow, sealed, isPromoted);
     }
 
-    /** After a batch that takes offsets; this object when nothing changes. */
+    /** The history after a batch that takes offsets; this object when nothing changes. */
     CopyHistory after(RecordBatch batch) {
         boolean hasGaps = batch.recordCount() <= batch.lastOffsetDelta();
         if (seal.isPresent() || (hasRecords && !hasGaps && lastEpoch == note.epoch())) {

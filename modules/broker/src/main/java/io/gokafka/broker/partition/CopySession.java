@@ -55,7 +55,7 @@ public final class CopySession implements AutoCloseable {
         this.hasNote = history.isPresent();
     }
 
-    /** What the log said of its copying when the session began; empty when no link had written to the log. */
+    /** The copy's history when the session began; empty when no link had written to the log. */
     public Optional<CopyHistory> history() {
         return history;
     }
@@ -103,7 +103,7 @@ public final class CopySession implements AutoCloseable {
         return Deadlines.indeterminateAfter(last.thenAccept(_ -> {}), COMMIT_PATIENCE, services.background());
     }
 
-    /** Ends the copying for good: notes that, aborts the open transactions, and lets clients write. Repeats nothing that the log has. */
+    /** Ends the copying for good: writes the sealing note, aborts the open transactions, and lets clients write. Skips steps that the log has. */
     void promote() throws InterruptedException {
         long now = services.clock().millis();
         if (history.flatMap(CopyHistory::seal).isEmpty()) {

@@ -67,7 +67,7 @@ public final class CopyWriter {
     }
 
     /**
-     * Closes the session before, and begins one at the log's end. Never blocks.
+     * Closes the previous session, and begins a new session at the log's end. Never blocks.
      *
      * @return empty when the partition is no copy, its promotion has begun, this replica is no ready leader, or a proposal is still under way
      */
@@ -161,7 +161,7 @@ public final class CopyWriter {
         return marker.number() == 0 ? refuse("transactions cannot be aborted") : confirmReadOnly();
     }
 
-    /** Clients do not retry the refusal. A leader that was replaced, or has just begun, may not know of a promotion. */
+    /** Proves the leadership first, because clients do not retry the refusal. A replaced or new leader may not know of a promotion. */
     private CompletableFuture<Void> confirmReadOnly() {
         return LeadershipProof.of(replica).thenRun(() -> {
             if (!isReadOnly()) {

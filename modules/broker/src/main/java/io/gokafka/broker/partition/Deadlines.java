@@ -7,14 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 
-/** Ends the wait for what was proposed: what becomes of it is not known then. */
+/** Bounds the wait for a proposal. After the timeout, the proposal's outcome is unknown. */
 final class Deadlines {
     /** No answer waits longer, whatever the request says. */
     static final Duration LONGEST = Duration.ofHours(1);
 
     private Deadlines() {}
 
-    /** A wait that a request asks for, within bounds. */
+    /** Caps a request's timeout at {@link #LONGEST}. */
     static Duration within(Duration timeout) {
         return shorter(timeout, LONGEST);
     }
@@ -23,7 +23,7 @@ final class Deadlines {
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    /** The same outcome, or {@code INDETERMINATE} when the time is up. */
+    /** Completes like {@code outcome}, or fails with {@code INDETERMINATE} after the timeout. */
     static <T> CompletableFuture<T> indeterminateAfter(
             CompletableFuture<T> outcome, Duration timeout, Background background) {
         if (outcome.isDone()) {

@@ -14,21 +14,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until partitions can have so many more bytes, or are not what they were, or the time is up. The wait reads nothing: it counts what is
- * committed meanwhile. A wake-up costs only as much as partitions have changed.
+ * Waits until partitions may have enough new bytes for a fetch, or change their state, or the time is up. The wait reads no log: it counts the
+ * committed bytes. A wake-up costs time only for the partitions that have changed.
  *
  * <p>Threading: for one thread at a time.
  *
  * @param <K> the caller's name of a partition
  */
 public final class FetchWait<K> implements AutoCloseable {
-    /** More than any reader waits for, and not so much that a sum of it overflows. */
+    /** A growth that ends any wait, and is small enough that sums do not overflow. */
     private static final long ANY = Integer.MAX_VALUE;
 
     /**
-     * Where a partition stood before the caller looked at it.
+     * A partition's state before the caller read the partition.
      *
-     * @param end up to where the reader could read
+     * @param end the offset up to which the reader could read
      * @param bytes a count that grows with the committed bytes
      */
     public record Mark(Role role, boolean takesPart, long bytes, long highWatermark, long end) {
@@ -47,11 +47,11 @@ public final class FetchWait<K> implements AutoCloseable {
         }
     }
 
-    /** What a reader wants of a partition. */
+    /** A reader's position in a partition. */
     private record Position(long offset, Isolation isolation, Mark mark) {
         /**
-         * Bytes that were counted early, before the mark, are missing here: so a record counts for a byte at least. What belongs to a transaction
-         * counts when that has ended, with all that was held back by it. Delayed records count when they are due.
+         * Estimates the new bytes since the mark. Each record counts for at least one byte, because the byte count may have included it before the
+         * mark. Records that a transaction or a delay held back count when they become readable.
          */
         long growth(HostedPartition partition) {
             PartitionReader reader = partition.reader();
@@ -149,9 +149,9 @@ public final class FetchWait<K> implements AutoCloseable {
     }
 
     /**
-     * Waits.
+     * Waits for new bytes.
      *
-     * @param bytes how much more there must be than at the marks
+     * @param bytes the growth since the marks that ends the wait
      * @param deadline as {@link System#nanoTime}
      * @return false when the time is up
      */

@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The offset after the last committed entry that this replica knows of, and those who wait for it to move. It never goes back.
+ * The offset after the last committed entry that this replica knows of, and the watchers of that offset. The offset never goes back.
  *
- * <p>Threading: one thread advances it, any thread reads and waits. Waking is cheap: it happens on the group's thread.
+ * <p>Threading: one thread advances the offset; any thread reads and waits. Watchers must be cheap, because they run on the group's thread.
  */
 public final class HighWatermark {
     private volatile long offset;
@@ -29,22 +29,22 @@ public final class HighWatermark {
         waiting.remove(watcher);
     }
 
-    /** Registers a short call at every commit and at what else may matter, until {@link #forget}. */
+    /** Registers a short callback that runs at each commit and each other change of the replica, until {@link #forget}. */
     public void call(Runnable call) {
         calls.add(call);
     }
 
-    /** Ends the calls. */
+    /** Removes a callback of {@link #call}. */
     public void forget(Runnable call) {
         calls.remove(call);
     }
 
-    /** Moves it, and leaves it to the caller to {@link #wakeAll}. */
+    /** Advances the offset. The caller has to call {@link #wakeAll} afterwards. */
     void move(long newOffset) {
         offset = Math.max(offset, newOffset);
     }
 
-    /** Wakes those who wait, so that they look at what else may have changed. */
+    /** Runs all watchers and callbacks, which then check what has changed. */
     void wakeAll() {
         if (!waiting.isEmpty()) {
             waiting.forEach(Runnable::run);

@@ -17,7 +17,7 @@ public interface HostedPartition extends AutoCloseable {
     /** The replica. */
     Replica replica();
 
-    /** For fetching. */
+    /** The reader, for fetches. */
     PartitionReader reader();
 
     /** Reads for a consumer; see {@link PartitionReader#read(long, int, Isolation)}. */
@@ -25,7 +25,7 @@ public interface HostedPartition extends AutoCloseable {
         return reader().read(offset, maxBytes, isolation);
     }
 
-    /** Its topic has other settings from now on; what is underway ends by the old ones. */
+    /** Applies new settings of the topic. Running operations finish with the old settings. */
     void reconfigure(TopicConfig config);
 
     /**
@@ -36,7 +36,7 @@ public interface HostedPartition extends AutoCloseable {
         throw new RequestException(ErrorCode.INTERNAL_TOPIC, name() + " takes no transactions");
     }
 
-    /** Leaves the group and closes the store; what the next start would have to read is saved. */
+    /** Saves the partition's state for the next start, leaves the group, and closes the store. */
     @Override
     void close();
 }

@@ -18,10 +18,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Sees that a batch which all shall have is acknowledged only when as many replicas have it durable as the topic's
- * {@code min.insync.replicas} says. A commit is a majority's: only what is more than that is looked after here.
+ * Acknowledges an {@code acks=all} batch only when {@code min.insync.replicas} replicas have the batch durable. A commit proves a majority, so this
+ * class handles only larger numbers.
  *
- * <p>Threading: safe for use by several threads. While batches wait, one virtual thread looks after them.
+ * <p>Threading: safe for use by several threads. One virtual thread polls while batches wait.
  */
 final class InSyncReplicas {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -40,10 +40,9 @@ final class InSyncReplicas {
     }
 
     /**
-     * Whether more replicas are needed than the majority that commits; refuses when fewer are there. More than all are never needed, as in
-     * Apache Kafka.
+     * Whether more replicas than a majority are needed. As in Apache Kafka, the number is capped at the number of voters.
      *
-     * @throws RequestException {@code NOT_ENOUGH_REPLICAS}
+     * @throws RequestException {@code NOT_ENOUGH_REPLICAS} when more than a majority is needed, and too few voters are reachable
      */
     boolean needsMoreThanCommit(int wanted) {
         // Two replicas are never more than a majority.
@@ -67,7 +66,7 @@ final class InSyncReplicas {
         return true;
     }
 
-    /** Completes when a committed entry, which the leader has, is had by as many replicas as are needed. */
+    /** Completes when {@code needed} replicas have a committed entry, which the leader has already. */
     CompletableFuture<Proposal.Entry> await(Proposal.Entry entry, int needed, Duration atMost) {
         CompletableFuture<Proposal.Entry> answer = new CompletableFuture<>();
         Waiting waiting = new Waiting(entry, indexOf(entry), needed, System.nanoTime() + atMost.toNanos(), answer);
@@ -84,7 +83,7 @@ final class InSyncReplicas {
         return answer;
     }
 
-    /** That of a repeated batch is not known: the entry at its offset, or the last one when that is forgotten too. */
+    /** A duplicate batch has no known index. Its index is looked up by offset; the commit index stands in when that fails. */
     private long indexOf(Proposal.Entry entry) {
         if (entry.index() > 0) {
             return entry.index();

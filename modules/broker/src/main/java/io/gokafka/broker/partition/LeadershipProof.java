@@ -9,14 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Proof that a replica leads, and knows all that was committed before it was asked for. A leader that was stopped for a while, or is cut
- * off, leads no more and does not know it yet: what it calls the end of the log may be long passed, and a client that believed it
- * would begin to read anew.
+ * Proves that a replica leads, and knows all entries that were committed before the call. A paused or isolated leader may be deposed without knowing
+ * it. Its log end may then be stale, and a client that believed that end would reset its offset.
  *
- * <p>It takes one round of messages to a majority (Raft, section 6.4, ReadIndex).
+ * <p>The proof takes one round of messages to a majority (Raft, section 6.4, ReadIndex).
  */
 final class LeadershipProof {
-    /** A leader that no majority answers for so long is not worth waiting for: the client looks for another. */
+    /** After this time without a majority's answer, the client is told to look for another leader. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final Replica replica;
@@ -29,15 +28,15 @@ final class LeadershipProof {
         this.index = index;
     }
 
-    /** Completes when it is proven; fails as {@link io.gokafka.api.consensus.ReplicaGroup#readBarrier} does. */
+    /** Completes when the leadership is proven; fails as {@link io.gokafka.api.consensus.ReplicaGroup#readBarrier} does. */
     static CompletableFuture<Void> of(Replica replica) {
         return replica.readBarrier().thenCompose(index -> new LeadershipProof(replica, index).start());
     }
 
     /**
-     * Waits until it is proven.
+     * Waits until the leadership is proven.
      *
-     * @throws RequestException {@code NO_LEADER} when it is not proven in time
+     * @throws RequestException {@code NO_LEADER} when the proof does not come in time
      */
     static void await(Replica replica) {
         CompletableFuture<Void> proof = of(replica);
@@ -64,7 +63,7 @@ final class LeadershipProof {
         return known;
     }
 
-    /** The group tells of commits and of roles by other ways than of the proof: they may come later than it. */
+    /** The group may report the commit index and the role later than it completes the read barrier. */
     private void look() {
         if (replica.commitIndex() >= index) {
             known.complete(null);

@@ -6,10 +6,10 @@ import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.Snapshot;
 
 /**
- * Frees what stands before a partition's start: this replica's log begins with the entry that contains the start from then on. A log
- * never begins after its snapshot, so a newer one may have to be saved first.
+ * Drops the log's entries before the entry that contains the log start offset. A log never begins after its snapshot, so a newer snapshot may have to
+ * be saved first.
  *
- * <p>Threading: safe for use by several threads; not for the group's, for it blocks.
+ * <p>Threading: safe for use by several threads. Blocks, so the group's thread must not call it.
  */
 final class LogTrim {
     private final Replica replica;
@@ -26,7 +26,7 @@ final class LogTrim {
         allowedByLeader = Math.min(offset, replica.highWatermark().offset());
     }
 
-    /** Trims as far as the snapshot allows, and sees that it allows all some time. */
+    /** Trims as far as the snapshot allows, and requests a newer snapshot if more can go. */
     void run() {
         PartitionLog log = replica.log();
         LogBounds bounds = log.bounds();
@@ -38,7 +38,7 @@ final class LogTrim {
         if (wanted <= bounds.firstIndex()) {
             return;
         }
-        // A snapshot that was installed before a crash may be ahead of a log that was to begin anew behind it.
+        // After a crash, an installed snapshot may be ahead of a log that was not reset yet.
         long allowed = Math.min(replica.snapshot().map(Snapshot::index).orElse(0L), replica.commitIndex());
         replica.dropPrefix(Math.min(wanted, allowed));
         if (wanted > allowed) {

@@ -11,13 +11,13 @@ import java.util.List;
  * <p>Threading: safe for use by several threads.
  */
 interface LogView {
-    /** An offset counts for 32 MiB, which is the largest batch: rather too much than too little. */
+    /** One offset counts as 32 MiB, the largest batch, so that the estimate is never too low. */
     int BYTES_PER_OFFSET_BITS = 25;
 
-    /** The first offset that there is for clients. */
+    /** The log start offset: the first offset that clients can read. */
     long logStart();
 
-    /** A count that grows with what is committed, by its bytes or more; cheap. */
+    /** A count that grows by at least the bytes of each commit; cheap. */
     long committedBytes();
 
     /** The offset up to which the log may have offsets without records: by compaction, or because the source of a copy had none. */
@@ -29,7 +29,7 @@ interface LogView {
     /** Whether a transaction was aborted whose marker stands at an offset or later. */
     boolean hasAbortedFrom(long offset);
 
-    /** The marker of an aborted transaction: of those at an offset or later, so many are passed over. {@code Long.MAX_VALUE} for none. */
+    /** The offset of the first abort marker at or after an offset, after skipping {@code passedOver} markers; {@code Long.MAX_VALUE} for none. */
     long abortMarkerFrom(long offset, int passedOver);
 
     /** Below this offset, aborted transactions were forgotten because compaction had removed their records. It only grows; cheap. */
@@ -37,10 +37,10 @@ interface LogView {
         return 0;
     }
 
-    /** The aborted transactions that a reader of some batches below the last stable offset has to know, by their first offsets. */
+    /** The aborted transactions that a reader of these batches must know, sorted by first offset. The batches are below the last stable offset. */
     List<AbortedTransaction> aborted(Iterator<BatchHeader> batches);
 
-    /** Of a replica whose log starts where its store does, and has no transactions. */
+    /** The view of a replica without transactions, whose log start offset is that of its stored log. */
     static LogView of(Replica replica) {
         return new LogView() {
             @Override

@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Writes the markers that end transactions in a partition, on its leader. A marker that comes again is not written twice.
+ * Writes transaction markers on the partition's leader. A repeated marker is not written twice.
  *
- * <p>Threading: safe for use by several threads. Markers take their turns with batches, so that no batch gets behind the marker of its transaction.
+ * <p>Threading: safe for use by several threads. Markers and batches share one lock, so that no batch is appended after its transaction's marker.
  */
 final class MarkerWriter {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -28,11 +28,7 @@ final class MarkerWriter {
     private final TransactionGate gate;
     private final CheckedProposals proposals;
 
-    /**
-     * Writes to the partition of a {@link PartitionWriter}.
-     *
-     * @param turns its lock, which guards the gate and the proposals
-     */
+    /** @param turns the {@link PartitionWriter}'s lock, which guards the gate and the proposals */
     MarkerWriter(
             Replica replica,
             StateTracker tracker,
@@ -83,7 +79,7 @@ final class MarkerWriter {
         }
     }
 
-    /** An operator who ends a transaction does not know its number; then it is the one that is open, if no later instance has begun that. */
+    /** An operator's marker has no transaction number. That marker ends the open transaction, unless the producer has a later epoch by now. */
     private boolean isRepeated(TransactionMarker marker) {
         Optional<ProducerEntry> known = tracker.producers().get(marker.producerId());
         if (known.filter(producer -> marker.producerEpoch() < producer.epoch()).isPresent()) {
@@ -96,8 +92,9 @@ final class MarkerWriter {
     }
 
     /**
-     * Aborts what an earlier instance of a producer has left open here, before a later one writes; for who has the turn. The coordinator has confirmed the
-     * later one's transaction, so it knows of none before: its log has lost that. The end of the new transaction would end both.
+     * Aborts a transaction that an earlier epoch of a producer has left open, before a later epoch writes. The caller holds the lock. The coordinator
+     * has confirmed the new transaction, so the coordinator's log has lost the old one. Without the abort, the new transaction's marker would end
+     * both transactions.
      */
     void abortForgotten(ProducerIdentity later) {
         if (!(replica.role() instanceof Role.Leader leader)) {
@@ -113,12 +110,12 @@ final class MarkerWriter {
         }
     }
 
-    /** A marker without a number counts as repeated when nothing is open here, which a leader that was replaced cannot know. */
+    /** A marker without a number counts as repeated when no transaction is open. A deposed leader cannot know that, so a read barrier comes first. */
     private CompletableFuture<Void> confirmRepeated(TransactionMarker marker, long term) {
         return marker.number() == 0 ? replica.readBarrier().thenCompose(_ -> allCommitted(term)) : allCommitted(term);
     }
 
-    /** The marker is in the log, but may not be committed yet. Until then it may be taken back, and the coordinator must not rely on it. */
+    /** Waits for the commit of the log's end. An uncommitted marker may be truncated, so the coordinator must not rely on it. */
     private CompletableFuture<Void> allCommitted(long term) {
         long end = replica.log().bounds().endOffset();
         return CommitWait.start(replica, term, end, PATIENCE, services.background())

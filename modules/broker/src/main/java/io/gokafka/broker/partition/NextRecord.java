@@ -10,11 +10,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Finds where the next record stands in a log that compaction has left gaps in. Some clients go on only from a record: they would ask
- * for the same offset for ever if an answer had none.
+ * Finds the next record in a log with gaps from compaction. Some clients advance only past a record, and would fetch the same offset for ever if a
+ * response had no record.
  *
- * <p>Threading: safe for use by several threads. It takes no lock, and a bounded number of small reads: where those did not get to a
- * record, the next call goes on.
+ * <p>Threading: safe for use by several threads, without a lock. A call makes a bounded number of small reads; the next call continues from there.
  */
 final class NextRecord {
     private static final int MOST_READS = 1000;
@@ -22,7 +21,7 @@ final class NextRecord {
     /** More than a hundred empty batches. */
     private static final int READ_BYTES = 8 << 10;
 
-    /** Offsets without records: they stay so, for a record never comes back. */
+    /** A range of offsets without records. The range stays empty, because a removed record never comes back. */
     private record Gap(long from, long to) {
         boolean has(long offset) {
             return from <= offset && offset < to;
@@ -39,7 +38,7 @@ final class NextRecord {
         this.compactedTo = compactedTo;
     }
 
-    /** The offset itself if its batch has a record from there on; if not, where the next batch with records begins, or the limit. */
+    /** Returns {@code offset} if its batch has a record from there on; otherwise the start of the next batch with records, or the limit. */
     long from(long offset, long limit) {
         long to = Math.min(limit, compactedTo.getAsLong());
         if (offset >= to) {
@@ -68,7 +67,7 @@ final class NextRecord {
         return at;
     }
 
-    /** A client that has read the last record that is left of a batch may ask for the offset after it, within the batch. */
+    /** Compaction may have removed a batch's last records, so a client may fetch an offset inside the batch that no record follows. */
     private boolean hasRecord(EntryPosition entry, long from) {
         if (!entry.hasRecords() || from <= entry.baseOffset()) {
             return entry.hasRecords();
@@ -81,12 +80,12 @@ final class NextRecord {
                 .batches()) {
             return hasRecord(batch, from);
         }
-        return true; // it was dropped meanwhile, which the read will say
+        return true; // dropped meanwhile: the read will report that
     }
 
     private static boolean hasRecord(RecordBatch batch, long from) {
         if (batch.recordCount() > batch.lastOffsetDelta()) {
-            return true; // nothing was taken out of it
+            return true; // compaction has removed no record
         }
         try {
             return Unfolding.of(batch, records -> {
@@ -97,7 +96,7 @@ final class NextRecord {
                 return last >= from;
             });
         } catch (InvalidBatchException e) {
-            return true; // it is for its reader to say so
+            return true; // the batch's reader will report the damage
         }
     }
 

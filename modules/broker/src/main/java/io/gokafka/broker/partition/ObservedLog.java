@@ -9,18 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A log that tells an observer what is appended and removed. So what is derived from the log (the producers' sequences) follows
- * it on every replica, without reading anything back.
+ * A log that reports appends and truncations to an observer. So derived state, such as the producers' sequences, follows the log on every replica
+ * without reading entries back.
  *
  * <p>Threading: as the log's; the observer is called by the thread that changes the log, after the change.
  */
 final class ObservedLog extends ForwardingPartitionLog {
-    /** Is told of changes. */
     interface Observer {
         /** Entries were appended; the buffers are as on disk. */
         void onAppend(LogBounds after, List<ByteBuffer> batches);
 
-        /** The log ends earlier, or begins anew: what was derived from the removed entries is void. */
+        /** The log was truncated or reset: state that was derived from the removed entries is invalid. */
         void onRewrite();
     }
 

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Finds offsets by time and by term, among what is committed.
+ * Finds committed offsets by timestamp and by term.
  *
- * <p>A batch that cannot be looked into, as it is damaged inside, unfolds to too much, or its codec is not there: a search by time that
- * ends within it finds the batch's first record unless the header says more, and tells that this is not exact.
+ * <p>A batch may be unreadable: it is damaged, decompresses to too many bytes, or has an unavailable codec. A search by timestamp then answers from
+ * the batch's header, and marks the result as inexact where it may be.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -32,7 +32,7 @@ final class OffsetSearch {
         this.logStart = logStart;
     }
 
-    /** @param limit the offset up to which is searched */
+    /** @param limit the offset at which the search ends */
     ListOffsets.Result find(ListOffsets.Query query, long limit) {
         return switch (query) {
             case ListOffsets.Query.Earliest() -> withTermAt(logStart.getAsLong(), NONE);
@@ -42,7 +42,7 @@ final class OffsetSearch {
         };
     }
 
-    /** As Kafka's: a term without records ends where the next begins; nothing is known of a term to come. */
+    /** As in Kafka: a term without records ends where the next term begins, and a future term has no known end. */
     EndOfTerm.Result endOfTerm(long term) {
         long limit = replica.highWatermark().offset();
         TermStart floor = null;
@@ -64,7 +64,7 @@ final class OffsetSearch {
         return new ListOffsets.Result(limit, NONE, replica.role().term());
     }
 
-    /** An offset that may have no record yet. */
+    /** The result for an offset, with the current term if the offset has no record yet. */
     private ListOffsets.Result withTermAt(long offset, long timestamp) {
         long term = replica.log()
                 .entryAtOffset(offset)
@@ -87,8 +87,8 @@ final class OffsetSearch {
     }
 
     /**
-     * The higher a time, the later the first entry that reaches it: so the highest time that a committed entry reaches is found by
-     * halving, with no more look-ups than a time has bits.
+     * Finds the highest committed timestamp by binary search, with at most one look-up for each bit. That works because a higher timestamp is never
+     * first reached by an earlier entry.
      */
     private ListOffsets.Result maxTimestamp(long limit) {
         if (!isReached(0, limit)) {
@@ -115,7 +115,7 @@ final class OffsetSearch {
                 .isPresent();
     }
 
-    /** Among what is not deleted, entry by entry. */
+    /** Finds the highest timestamp by scanning all entries from the log start offset on. */
     private ListOffsets.Result highestOf(long limit) {
         PartitionLog log = replica.log();
         ListOffsets.Result highest = new ListOffsets.Result(limit, NONE);
@@ -130,7 +130,7 @@ final class OffsetSearch {
         return highest;
     }
 
-    /** The first record of an entry that is not deleted and has a timestamp or a later one. */
+    /** The entry's first record that is not deleted, and whose timestamp is at least {@code timestamp}. */
     private Optional<ListOffsets.Result> inEntry(EntryPosition entry, long timestamp) {
         if (!entry.hasRecords() || entry.maxTimestamp() < timestamp || entry.nextOffset() <= logStart.getAsLong()) {
             return Optional.empty();
@@ -167,7 +167,7 @@ final class OffsetSearch {
         return Optional.empty();
     }
 
-    /** Exact where the first record is meant; the last one where it is the highest time, which mostly is its. */
+    /** Answers from the header of an unreadable batch. Exact for the first record. The highest timestamp is assumed to be the last record's. */
     private static ListOffsets.Result unread(RecordBatch batch, long timestamp, long start) {
         boolean first = timestamp <= batch.baseTimestamp() && start <= batch.baseOffset();
         boolean last = timestamp > batch.baseTimestamp() && timestamp == batch.maxTimestamp();

@@ -61,8 +61,8 @@ public final class Partition implements HostedPartition {
     /**
      * Opens the store of a partition that clients produce to.
      *
-     * @param config the settings of its topic
-     * @param services what it needs of its broker
+     * @param config the topic's settings
+     * @param services the broker's services for partitions
      */
     public static Partition create(
             TopicPartition name, LogId id, Storage storage, TopicConfig config, PartitionServices services) {
@@ -87,7 +87,7 @@ public final class Partition implements HostedPartition {
         return partition;
     }
 
-    /** The log, its observer and what the observer does to the log need each other: this ties them. */
+    /** Wires up the replica, the tracker that observes its log, and the log's trimming, which refer to each other. */
     private record Observation(Replica replica, StateTracker tracker, LogTrim trim) {
         static Observation of(LogId id, ReplicaStore store, PartitionServices services, TableBudget.Share budget) {
             Observation[] made = new Observation[1];
@@ -113,7 +113,7 @@ public final class Partition implements HostedPartition {
         return replica;
     }
 
-    /** For producing. */
+    /** The writer, for produce requests. */
     public PartitionWriter writer() {
         return writer;
     }
@@ -152,15 +152,15 @@ public final class Partition implements HostedPartition {
                 : List.of();
     }
 
-    /** The idempotent producers that it remembers. */
+    /** The idempotent producers that the partition remembers. */
     public List<DescribeProducers.Producer> producers() {
         return tracker.producers().describe();
     }
 
     /**
-     * Deletes what stands below an offset; see {@link DeleteRecords} for the errors. For the leader.
+     * Deletes the records below an offset, on the leader. {@link DeleteRecords} lists the errors.
      *
-     * @throws RequestException {@code UNSUPPORTED} when the topic is only compacted: who reads it relies on the latest record of each key
+     * @throws RequestException {@code UNSUPPORTED} when the topic is only compacted, because its readers rely on the latest record of each key
      */
     public CompletableFuture<DeleteRecords.Result> deleteRecords(long offset, Duration timeout) {
         if (copy.isReadOnly()) {
@@ -177,8 +177,8 @@ public final class Partition implements HostedPartition {
     }
 
     /**
-     * What is to be done now and then: the leader deletes what the topic's retention allows, and decides what is to be compacted; every
-     * replica frees what was deleted and forgets producers that have been silent for long. May block.
+     * Periodic upkeep; may block. The leader enforces retention and proposes compaction. Every replica frees deleted records, and expires silent
+     * producers.
      */
     public void maintain() {
         tracker.forgetSilent(services.clock().millis(), producerExpiration());
@@ -198,8 +198,8 @@ public final class Partition implements HostedPartition {
     }
 
     /**
-     * Frees the committed records below the leader's {@link #deletableBelow}. The deletion stands at the log's end, behind records for which a full
-     * follower has no room. May block.
+     * Frees the committed records below the leader's {@link #deletableBelow}; may block. A follower with a full disk needs this: the entry that
+     * deletes the records comes after records that the follower cannot append.
      */
     public void freeBelow(long offset) {
         trim.allow(offset);
@@ -218,23 +218,23 @@ public final class Partition implements HostedPartition {
         return isShort ? SHORT_PRODUCER_EXPIRATION : usual;
     }
 
-    /** Bytes of this replica's log that were decided to be compacted, and can be now; 0 when there is nothing to do. */
+    /** The bytes of this replica's log that can be compacted now; 0 when there is nothing to do. */
     public long compactionBacklog() {
         return compaction.backlog();
     }
 
     /**
-     * Compacts some of that; returns whether there is more. May take long.
+     * Runs one round of compaction, and returns whether another round is needed. May take long.
      *
      * @param keyBytes memory for keys
      * @param stopped says when to stop
-     * @throws io.gokafka.api.storage.StorageException when it fails, with nothing lost
+     * @throws io.gokafka.api.storage.StorageException when the round fails; no data is lost
      */
     public boolean compact(long keyBytes, BooleanSupplier stopped) {
         return compaction.clean(keyBytes, config.log().segmentBytes(), stopped);
     }
 
-    /** Ends: what the next start would have to read is saved. */
+    /** Saves the partition's state for the next start, and closes the replica. */
     @Override
     public void close() {
         compaction.close();

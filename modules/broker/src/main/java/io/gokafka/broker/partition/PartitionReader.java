@@ -25,10 +25,10 @@ import java.util.function.Supplier;
  * <p>Threading: safe for use by several threads.
  */
 public final class PartitionReader {
-    /** No entry without offsets is larger. */
+    /** The largest size of an entry that takes no offsets. */
     private static final long LARGEST_OWN_ENTRY = 64 << 10;
 
-    /** A read of committed records ends before more aborted transactions than this, so that their list is small. */
+    /** A {@code READ_COMMITTED} read covers at most this many abort markers, so that the list of aborted transactions stays small. */
     static final int MOST_ABORTED_A_READ = 2000;
 
     private final Replica replica;
@@ -38,7 +38,7 @@ public final class PartitionReader {
     private final NextRecord nextRecord;
     private final DeliveryDelay delay;
 
-    /** Reads a replica that starts where its log does, and has no transactions. */
+    /** Reads a replica without transactions, whose log start offset is that of its stored log. */
     public PartitionReader(Replica replica) {
         this(replica, LogView.of(replica), InstantSource.system());
     }
@@ -84,35 +84,34 @@ public final class PartitionReader {
         };
     }
 
-    /** The first offset that there is for clients. */
+    /** The first offset that clients can read. */
     public long logStartOffset() {
         return view.logStart();
     }
 
-    /** A count that grows with what is committed, by its bytes or more; cheap. */
+    /** A count that grows by at least the bytes of each commit; cheap. */
     long committedBytes() {
         return view.committedBytes();
     }
 
     /**
-     * Reads committed batches, none of which is damaged: those that were neither appended nor checked lately are checked now. They begin
-     * with the next that has records; where there is none, the last batch comes, so that a client may learn how far it is.
+     * Reads committed batches, and verifies those that were not recently appended or verified. The read begins at the next batch with records. If
+     * there is none, the last batch is returned, so that a client can advance.
      *
-     * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the offset is below the start, or beyond the end of a leader that has
-     *     proven that it leads; {@code NO_LEADER} when they are damaged: this replica has stopped then, and another one will lead; and
-     *     when a leader cannot prove it
+     * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the offset is below the start, or beyond the end of a proven leader;
+     *     {@code NO_LEADER} when the leader cannot prove its leadership, or when damaged batches stop this replica
      */
     LogSlice read(long offset, int maxBytes) {
         return read(offset, maxBytes, Isolation.READ_UNCOMMITTED);
     }
 
-    /** The same up to the {@link #end} of an isolation. */
+    /** Like {@link #read(long, int)}, up to the {@link #end} of an isolation level. */
     LogSlice read(long offset, int maxBytes, Isolation isolation) {
         checkRange(offset);
         return readBelow(end(isolation), offset, maxBytes, isolation);
     }
 
-    /** The same for a caller that looks at the batches. {@link HostedPartition#fetch} is for batches that only pass through to a consumer. */
+    /** Reads batches that the broker itself will inspect. {@link HostedPartition#fetch} is for batches that only pass through to a consumer. */
     public StoredBatches find(long offset, int maxBytes, Isolation isolation) {
         LogSlice slice = read(offset, maxBytes, isolation);
         return new StoredBatches(
@@ -141,15 +140,15 @@ public final class PartitionReader {
     private LogSlice read(long offset, CheckedOffsets.Part part, long limit, int maxBytes) {
         long end = Math.min(limit, part.end());
         LogSlice slice = part.good() ? replica.log().read(offset, end, maxBytes) : checked(offset, end, maxBytes);
-        // Empty when the log was rewritten since, and a batch stands across the part's end.
+        // The slice is empty when the log was rewritten since, and a batch now crosses the part's end.
         return slice.size() == 0 ? checked(offset, limit, maxBytes) : slice;
     }
 
     /**
      * The aborted transactions that may have records in a slice that was read from an offset on. The records are not copied.
      *
-     * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the records were deleted meanwhile, and with them what was known of them;
-     *     {@code NO_LEADER}, after which clients read again, when they were compacted meanwhile
+     * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the records and their aborted transactions were deleted meanwhile; {@code NO_LEADER},
+     *     which clients retry, when the records were compacted meanwhile
      */
     public List<AbortedTransaction> aborted(long offset, LogSlice records) {
         if (records.size() == 0) {
@@ -181,7 +180,7 @@ public final class PartitionReader {
         });
     }
 
-    /** Of a leader that is none any more, a client would take an end that is long passed for the true one, and begin anew. */
+    /** An offset beyond the end is refused only after a proof of leadership. A deposed leader's stale end would make the client reset its offset. */
     private void checkRange(long offset) {
         if (offset < logStartOffset()) {
             throw outOfRange(offset);
@@ -222,12 +221,12 @@ public final class PartitionReader {
         }
     }
 
-    /** The bytes of a slice that was not checked are read as they are sent. */
+    /** An unverified slice is read only while it is sent, so damage that is found then must still stop the replica. */
     private LogSlice watched(LogSlice slice, long compactedAway) {
         return slice.size() == 0 ? slice : new WatchedSlice(slice, this::stop, compactedAway);
     }
 
-    /** A replica whose log is found to be damaged stops, so that it can be repaired and clients look for another. */
+    /** Runs a read. Damage stops the replica, so that the log can be repaired and clients look for another leader. */
     private <T> T undamaged(Supplier<T> read) {
         try {
             return read.get();
@@ -243,11 +242,11 @@ public final class PartitionReader {
     }
 
     /**
-     * Whether there is more than a read from an offset gave, and waiting would not make that more: a read ends before an entry without
-     * offsets, as there is one where a term begins, where voters change and where records were deleted.
+     * Whether a read stopped early, so that waiting would not make it return more. A read stops before an entry without offsets, as at a new term, a
+     * change of voters or a deletion of records.
      *
      * @param end the high watermark before that read
-     * @param read how many bytes that was, of the most that it could be
+     * @param read how many bytes the read returned, of at most {@code maxBytes}
      */
     public boolean hasMoreThan(long offset, long end, int read, int maxBytes) {
         return undamaged(() -> isMoreThan(offset, end, read, maxBytes));
@@ -255,7 +254,7 @@ public final class PartitionReader {
 
     private boolean isMoreThan(long offset, long end, int read, int maxBytes) {
         if (offset >= end) {
-            return false; // all that was read was committed later
+            return false; // the read's records were committed after `end` was taken
         }
         PartitionLog log = replica.log();
         try {
@@ -274,7 +273,7 @@ public final class PartitionReader {
     }
 
     /**
-     * Finds an offset; on the leader, among all that was committed before the call, which this replica proves first.
+     * Finds an offset. Except for the earliest offset, the replica first proves its leadership, so the search covers all earlier commits.
      *
      * @throws RequestException {@code NO_LEADER} when a leader cannot prove that it leads
      */
@@ -282,15 +281,15 @@ public final class PartitionReader {
         return offset(query, Isolation.READ_UNCOMMITTED);
     }
 
-    /** The same up to the {@link #end} of an isolation. */
+    /** Like {@link #offset(ListOffsets.Query)}, up to the {@link #end} of an isolation level. */
     public ListOffsets.Result offset(ListOffsets.Query query, Isolation isolation) {
-        if (!(query instanceof ListOffsets.Query.Earliest)) { // where a log starts, every replica learns in time
+        if (!(query instanceof ListOffsets.Query.Earliest)) { // every replica learns the log start in time
             LeadershipProof.await(replica);
         }
         return undamaged(() -> search.find(query, end(isolation)));
     }
 
-    /** Finds where the records of a term end; proven as {@link #offset}, so that no client takes what it has read for cut off. */
+    /** Finds where the records of a term end. Proves the leadership first, so that no client wrongly concludes that the log was truncated. */
     public EndOfTerm.Result endOfTerm(long term) {
         LeadershipProof.await(replica);
         return undamaged(() -> search.endOfTerm(term));

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * @param clock the time
  * @param reachable the brokers that are reachable now, this one included
  * @param producerExpiration after how long a silent producer is forgotten
- * @param background runs what is not done at once
+ * @param background runs background tasks and timeouts
  * @param room whether the disk has space
  * @param transactions asks the coordinators of transactions
  * @param tables bounds the tables of all partitions together

@@ -17,8 +17,8 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the entries of a partition's log amount to: its producers and transactions, where it starts, and what is to be compacted. Its image is the
- * partition's snapshot.
+ * The state that a partition's log entries produce: producers, transactions, the log start offset and the compaction history. The state's image is
+ * the partition's snapshot.
  *
  * <p>Threading: for one thread at a time; the producers and transactions may be read by others.
  */
@@ -27,7 +27,7 @@ final class PartitionState {
     private static final byte SECOND_VERSION = 2;
     private static final byte THIRD_VERSION = 3;
 
-    /** Has transactions. It is written only when there are any: brokers of earlier versions do not read it. */
+    /** The version with transactions. Written only when there are transactions, because brokers of earlier versions cannot read it. */
     private static final byte VERSION = 4;
 
     /** Has the history of a copy, and then an image of version 3 or 4. It is written only for logs that a link has written to. */
@@ -57,7 +57,7 @@ final class PartitionState {
         return logStart;
     }
 
-    /** Up to where it is to be compacted, once the entry that says so is committed. */
+    /** The compaction marks, including uncommitted ones. */
     CompactionHistory compaction() {
         return compaction;
     }
@@ -77,7 +77,7 @@ final class PartitionState {
         } else {
             producers.forget(batch.producerId());
         }
-        // Readers may read what is before it until that is committed: the aborted transactions stay.
+        // The aborted transactions stay: readers may read below the new start until that start is committed.
         LogStart.of(batch).ifPresent(start -> logStart = Math.max(logStart, start.offset()));
         CompactionMark.of(batch).ifPresent(this::compact);
         if (!batch.takesOffsets()) {
@@ -102,7 +102,7 @@ final class PartitionState {
             CopyHistory before = copy == null ? CopyHistory.beginningWith(note) : copy;
             copy = before.after(note, batch.baseOffset(), transactions.openCount());
         } else if (control.type() == ControlBatch.Type.PROMOTED && copy != null) {
-            // An earlier version has remembered the source's producers. A new batch must not pass for a repetition.
+            // An earlier version remembered the source's producers. A new batch must not pass for a duplicate.
             producers.clear();
             copy = copy.promoted();
         }

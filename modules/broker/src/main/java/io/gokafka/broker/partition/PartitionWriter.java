@@ -22,20 +22,19 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Produces to one partition: checks the batch, sees that a repeated one is not appended again, proposes it, and answers when the
- * acknowledgement asked for is there.
+ * Produces to one partition: validates a batch, drops duplicates, proposes the batch, and answers as {@code acks} demands.
  *
- * <p>Threading: safe for use by several threads. The lock makes the order of sequence checks that of proposals; it is held while
- * consensus slows the caller down, so that all producers of the partition are slowed down; but for seconds only, as what waits here has a share
- * of the memory that the producers of all partitions need. The group's thread never takes it: it is the one that makes room.
+ * <p>Threading: safe for use by several threads. The lock keeps sequence checks and proposals in the same order. The lock is held during the back
+ * pressure of consensus, which so slows all producers of the partition. A batch waits for the lock for seconds only, because the batch holds memory
+ * that all partitions share. The group's thread never takes the lock, because that thread ends the back pressure.
  */
 public final class PartitionWriter {
     private static final Duration REPEATED_WAIT = Duration.ofSeconds(30);
 
-    /** As long as consensus, by default, has a batch wait for room. */
+    /** The longest wait for the lock. Equals the default overload timeout of consensus. */
     private static final Duration LONGEST_TURN = Duration.ofSeconds(5);
 
-    /** Leaves it to those who count replicas to say that there were too few in time. */
+    /** Added to the timeout, so that {@link InSyncReplicas} reports too few replicas before the general timeout fires. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private final TopicPartition name;
@@ -78,7 +77,7 @@ public final class PartitionWriter {
         return produce(batch, acks, timeout, Optional.empty());
     }
 
-    /** Appends a batch; the same with the transaction that it belongs to, if it is transactional. */
+    /** Appends a batch. A transactional batch needs its {@code transaction}. */
     public CompletableFuture<Produce.Result> produce(
             RecordBatch batch, Acks acks, Duration timeout, Optional<TransactionRef> transaction) {
         if (copy.isReadOnly()) {
@@ -162,7 +161,7 @@ public final class PartitionWriter {
             return Proposal.failed(
                     new ConsensusException.NotLeader(replica.role().leader()));
         }
-        return replica.propose(batch, ReplicaGroup.ANY_TERM); // nothing was checked that a term could change
+        return replica.propose(batch, ReplicaGroup.ANY_TERM); // no check depends on the term
     }
 
     /** Writes that a transaction has ended; see {@link HostedPartition#endTransaction}. */
@@ -183,7 +182,7 @@ public final class PartitionWriter {
         }
     }
 
-    /** Behind those of the producer's batches that wait for the coordinator, or now. */
+    /** Queues the batch behind its producer's batches that wait for the coordinator. Without such batches, decides at once. */
     private Proposal inOrder(Submission submission) {
         Optional<TransactionGate.Question> question = transactions.question(submission.batch());
         return question.isPresent() ? question.get().add(submission) : decide(submission);
@@ -272,7 +271,7 @@ public final class PartitionWriter {
         return outcome;
     }
 
-    /** The answer may come on any thread, which must not wait here. */
+    /** The coordinator's answer may come on any thread. That thread must not wait for the lock, so a background task handles the answer. */
     private void ask(TransactionGate.Question question) {
         Submission first = question.first();
         CompletableFuture<Long> answer =
@@ -320,7 +319,7 @@ public final class PartitionWriter {
         waiting.fail(why);
     }
 
-    /** A batch that is in the log already is acknowledged when it is committed, like any other. */
+    /** A duplicate of a batch in the log is acknowledged when the original is committed. */
     private Proposal repeated(long baseOffset, long nextOffset, Role.Leader leader) {
         Proposal.Entry entry = new Proposal.Entry(-1, leader.term(), baseOffset);
         CompletableFuture<Proposal.Entry> committed = CommitWait.start(

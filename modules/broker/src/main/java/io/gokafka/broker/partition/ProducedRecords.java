@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param topic topics take turns at the threads
  */
 record ProducedRecords(String topic, RecordBatch batch) {
-    /** Up to four such batches are handled side by side. */
+    /** Up to four batches of this decompressed size are handled at once. */
     static final int MEDIUM_BYTES = partOfHeap(128);
 
     /** A batch is in memory up to four times while it is compressed again. */
@@ -42,7 +42,7 @@ record ProducedRecords(String topic, RecordBatch batch) {
         return here(Unfolding.SMALL_BYTES, check).orElseGet(() -> onThreads(MAX_CHECKED_BYTES, check));
     }
 
-    /** @param isSlow whether the work may take seconds, for which no other topic must wait */
+    /** @param isSlow whether the work may take seconds; such work gets its own thread, so that other topics need not wait */
     <T> T rewrite(boolean isSlow, Function<RawRecords, T> work) {
         if (batch.sizeInBytes() > MAX_REWRITTEN_BYTES) {
             throw new InvalidBatchException.TooLarge(MAX_REWRITTEN_BYTES);
@@ -53,7 +53,7 @@ record ProducedRecords(String topic, RecordBatch batch) {
         return here(QUICK_BYTES, work).orElseGet(() -> onThreads(MAX_REWRITTEN_BYTES, work));
     }
 
-    /** One request may have thousands of batches, so Raft's threads get the carrier after a larger batch. */
+    /** Works on the caller's thread. One request may have thousands of batches, so the thread yields to Raft's threads after a larger batch. */
     @SuppressWarnings("ThreadPriorityCheck") // a virtual thread is never preempted
     private <T> Optional<T> here(int maxBytes, Function<RawRecords, T> work) {
         // Does not hold the records, so that a thread that has yielded takes no memory.

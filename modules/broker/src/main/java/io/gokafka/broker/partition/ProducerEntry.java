@@ -8,16 +8,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log tells of one idempotent producer: its epoch and its last batches (KIP-98).
+ * One idempotent producer's state in a log: the epoch and the last batches (KIP-98).
  *
- * @param epoch its epoch
- * @param lastTimestamp the highest timestamp of its last batch, milliseconds since 1970
- * @param lastSeen when a replica took note of that batch, milliseconds since 1970 by its own clock
- * @param recent its last batches, oldest first, up to {@link #KEPT}; none after a transaction's end that has given it another epoch
- * @param lastEnd the end of its last transaction here
+ * @param epoch the producer's epoch
+ * @param lastTimestamp the highest timestamp of the last batch, milliseconds since 1970
+ * @param lastSeen when a replica applied that batch, milliseconds since 1970 by the replica's clock
+ * @param recent up to {@link #KEPT} last batches, oldest first; empty after a marker has changed the epoch
+ * @param lastEnd the end of the producer's last transaction in this partition
  */
 record ProducerEntry(short epoch, long lastTimestamp, long lastSeen, List<Appended> recent, End lastEnd) {
-    /** A producer has no more batches in flight than this, so a repeated one is always among them. */
+    /** A producer has at most this many batches in flight, so a duplicate is always among the last ones. */
     static final int KEPT = 5;
 
     ProducerEntry {
@@ -27,8 +27,8 @@ record ProducerEntry(short epoch, long lastTimestamp, long lastSeen, List<Append
     /**
      * The end of a transaction.
      *
-     * @param number the transaction's number; 0 when it is not known
-     * @param coordinatorTerm the term of the coordinator that asked for it; -1 when there was no transaction
+     * @param number the transaction's number; 0 when unknown
+     * @param coordinatorTerm the term of the coordinator that sent the marker; -1 when there was no transaction
      */
     record End(long number, int coordinatorTerm) {
         static final End NONE = new End(0, -1);
@@ -38,7 +38,7 @@ record ProducerEntry(short epoch, long lastTimestamp, long lastSeen, List<Append
      * A batch in the log.
      *
      * @param firstSequence its first record's sequence number
-     * @param lastSequence its last record's
+     * @param lastSequence its last record's sequence number
      * @param baseOffset offset of its first record
      * @param nextOffset the offset after its last record
      */
@@ -63,19 +63,19 @@ record ProducerEntry(short epoch, long lastTimestamp, long lastSeen, List<Append
         return new ProducerEntry(epoch, batch.maxTimestamp(), now, batches, lastEnd);
     }
 
-    /** The entry after a transaction's end, of a producer that may have written nothing here: earlier instances are refused from then on. */
+    /** The entry after a transaction marker, which fences earlier epochs. The producer may have written nothing to this partition. */
     static ProducerEntry ended(@Nullable ProducerEntry before, TransactionMarker marker, long timestamp, long now) {
         if (before == null) {
             End first = new End(marker.number(), marker.coordinatorTerm());
             return new ProducerEntry(marker.producerEpoch(), timestamp, now, List.of(), first);
         }
-        // Who ends a transaction without knowing its number must not make those before it count as new.
+        // A marker without a number must not lower the last number, or earlier markers would count as new.
         End end = new End(Math.max(before.lastEnd.number, marker.number()), marker.coordinatorTerm());
         List<Appended> batches = before.epoch == marker.producerEpoch() ? before.recent : List.of();
         return new ProducerEntry(marker.producerEpoch(), before.lastTimestamp, now, batches, end);
     }
 
-    /** The same with another end. */
+    /** This entry with another transaction end. */
     ProducerEntry with(End end) {
         return new ProducerEntry(epoch, lastTimestamp, lastSeen, recent, end);
     }
@@ -85,7 +85,7 @@ record ProducerEntry(short epoch, long lastTimestamp, long lastSeen, List<Append
         return recent.isEmpty() ? RecordBatch.NO_SEQUENCE : recent.getLast().lastSequence();
     }
 
-    /** Whether only transactions can have made it: earlier versions do not know such entries. */
+    /** Whether only transactions can have produced this entry. Earlier versions cannot read such entries. */
     boolean isOfTransactions() {
         return recent.isEmpty() || !lastEnd.equals(End.NONE);
     }

@@ -18,23 +18,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idempotent producers of a log: a function of the batches in it, but for those that are forgotten: beyond
- * {@link #MAX_PRODUCERS} those that have been silent longest, and those that have been silent for very long. What is forgotten
- * may differ from replica to replica; {@link SequenceGaps} has what becomes of a producer that is not known any more. A producer with an open
- * transaction is not forgotten.
+ * The idempotent producers of a log, derived from its batches. A producer is forgotten after a long silence, or when it is the longest silent beyond
+ * {@link #MAX_PRODUCERS}. A producer with an open transaction is never forgotten. Replicas may forget different producers; {@link SequenceGaps}
+ * handles the batches of a forgotten producer.
  *
  * <p>Threading: safe for use by several threads.
  */
 final class ProducerTable {
-    /** Producers remembered for a partition. */
+    /** The most producers that a partition remembers. */
     static final int MAX_PRODUCERS = 10_000;
 
-    /** In the order of the last batch, the one that has been silent longest first. */
+    /** Ordered by the last batch: the producer that has been silent longest comes first. */
     private final LinkedHashMap<Long, ProducerEntry> producers = new LinkedHashMap<>();
 
     private final TransactionTable transactions;
 
-    /** @param transactions those of the same log */
+    /** @param transactions the transactions of the same log */
     ProducerTable(TransactionTable transactions) {
         this.transactions = transactions;
     }
@@ -64,12 +63,12 @@ final class ProducerTable {
         producers.remove(producerId);
     }
 
-    /** Forgets those that have been silent since before a time. */
+    /** Forgets the producers that were last seen before a time. */
     synchronized void forgetSilentSince(long time) {
         forget(time, Integer.MAX_VALUE);
     }
 
-    /** Of those that have been silent since before a time, some that have been so longest. */
+    /** Forgets up to {@code atMost} producers that were last seen before a time, the longest silent first. */
     private void forget(long time, int atMost) {
         Iterator<Map.Entry<Long, ProducerEntry>> oldest = producers.entrySet().iterator();
         int left = atMost;
@@ -97,7 +96,6 @@ final class ProducerTable {
         producers.clear();
     }
 
-    /** All of them. */
     synchronized List<DescribeProducers.Producer> describe() {
         List<DescribeProducers.Producer> described = new ArrayList<>(producers.size());
         producers.forEach((id, entry) -> described.add(new DescribeProducers.Producer(
@@ -117,7 +115,7 @@ final class ProducerTable {
 
     /** @param withEnds whether the ends of transactions are written too */
     synchronized void write(DataOutputStream out, boolean withEnds) throws IOException {
-        out.writeBoolean(false); // once it said whether some were forgotten
+        out.writeBoolean(false); // unused: formerly, whether producers were forgotten
         out.writeInt(producers.size());
         for (Map.Entry<Long, ProducerEntry> producer : producers.entrySet()) {
             out.writeLong(producer.getKey());

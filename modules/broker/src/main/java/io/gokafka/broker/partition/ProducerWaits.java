@@ -1,12 +1,12 @@
 package io.gokafka.broker.partition;
 
 /**
- * What the producers of a partition wait for. Its leader sends later, and many at once, what nobody waits for.
+ * Tracks which acknowledgements a partition's producers wait for. The leader delays and groups the replication that nobody waits for.
  *
  * <p>Threading: safe for use by several threads. A race delays one batch a little, or sends it early.
  */
 final class ProducerWaits {
-    /** So long a producer with {@code acks=all} is expected to send again. */
+    /** For this time after a batch with {@code acks=all}, more such batches are expected. */
     private static final long REMEMBERED_MILLIS = 10_000;
 
     private volatile boolean forMore;
@@ -16,7 +16,7 @@ final class ProducerWaits {
     /**
      * A batch with {@code acks=all} has come.
      *
-     * @param needsMore whether more replicas have to have it than a commit needs
+     * @param needsMore whether the batch needs more replicas than a majority
      */
     void ofAll(boolean needsMore, long nowMillis) {
         forMore = needsMore;

@@ -18,15 +18,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Deletes a partition's oldest records, on its leader: proposes where the log starts from now on. Every replica follows when that is
- * committed ({@link StateTracker}).
+ * Deletes a partition's oldest records. The leader proposes a new log start offset, and every replica applies it after the commit
+ * ({@link StateTracker}).
  *
  * <p>Threading: safe for use by several threads.
  */
 final class RecordDeletion {
     private static final System.Logger LOG = System.getLogger(RecordDeletion.class.getName());
 
-    /** After this, retention tries again. */
+    /** The timeout of a deletion by retention, which is then tried again. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Replica replica;
@@ -44,8 +44,8 @@ final class RecordDeletion {
     }
 
     /**
-     * Deletes what stands below an offset; completes with the first offset then. The future fails with {@link ConsensusException}, or
-     * with {@link RequestException} when the time is up, and with {@code OFFSET_OUT_OF_RANGE} when that is beyond the high watermark.
+     * Deletes the records below an offset, and completes with the new log start offset. The future fails with {@link ConsensusException}, or with
+     * {@link RequestException}: on a timeout, or as {@code OFFSET_OUT_OF_RANGE} for an offset beyond the high watermark.
      *
      * @param offset up to the high watermark, or {@link DeleteRecords#HIGH_WATERMARK}; below the start nothing happens
      */
@@ -84,7 +84,7 @@ final class RecordDeletion {
         return Math.max(deletableBelow.get(), tracker.logStart());
     }
 
-    /** Looks at the entries up to the first that has records: there are few others in a segment, for neighbours become one. */
+    /** Scans a segment up to its first entry with records. The scan is short, because compaction merges adjacent entries without records. */
     private boolean hasRecords(LogSegment segment) {
         Optional<EntryPosition> entry = replica.log().entryAtOffset(segment.baseOffset());
         while (entry.isPresent() && entry.get().baseOffset() < segment.nextOffset()) {
@@ -97,7 +97,7 @@ final class RecordDeletion {
     }
 
     /**
-     * Deletes what a topic's retention says, if this replica leads; it is done when the entry is committed, later.
+     * On the leader, proposes the deletion that the topic's retention demands. Does not wait for the commit.
      *
      * @param limit no record from this offset on is deleted; at most the high watermark
      */

@@ -16,21 +16,21 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What the records of a produced batch must be like.
+ * Validates the records of a produced batch.
  *
  * @param now the time, milliseconds since 1970
  */
 record RecordRules(RecordBatch batch, TopicConfig config, long now) {
-    /** Of a producer that does not know the time. */
+    /** The timestamp of a record whose producer has set none. */
     private static final long NO_TIMESTAMP = -1;
 
-    /** A compressed batch may have millions of records, and each wrong record takes room in the response. */
+    /** The most invalid records that a response names. A compressed batch may have millions of records. */
     private static final int MAX_NAMED = 100_000;
 
     /**
      * Checks each record, and sets the batch's highest timestamp, which retention and searches by time rely on.
      *
-     * @return whether each record has the offset of its place
+     * @return whether the records' offset deltas count up from 0
      * @throws RequestException that names the wrong records
      * @throws InvalidBatchException when a record is malformed
      */

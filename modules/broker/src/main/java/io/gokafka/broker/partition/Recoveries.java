@@ -12,7 +12,7 @@ import java.util.List;
 public final class Recoveries {
     private Recoveries() {}
 
-    /** Oldest first. Reads one entry for each. */
+    /** The recoveries in a log, oldest first. Reads one entry for each recovery. */
     public static List<DescribeLeaders.Recovery> in(PartitionLog log) {
         List<DescribeLeaders.Recovery> found = new ArrayList<>();
         for (TermStart start : log.terms()) {

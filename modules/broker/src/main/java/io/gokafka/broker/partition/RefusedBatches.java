@@ -12,10 +12,10 @@ import java.util.Optional;
  * <p>Threading: safe for use by several threads.
  */
 final class RefusedBatches {
-    /** A producer that has sent nothing for so long has given its batches up. */
+    /** A producer that is silent for this time has given up its batches. */
     private static final long GIVEN_UP_MILLIS = 300_000;
 
-    /** Beyond so many producers, the one that has been silent longest is forgotten. Its attempts are then counted anew. */
+    /** Beyond this many producers, the producer that has been silent longest is forgotten. Its attempts are then counted anew. */
     private static final int MOST = ProducerTable.MAX_PRODUCERS;
 
     /**
@@ -69,7 +69,7 @@ final class RefusedBatches {
             furthest = isBefore(furthest, sequence) ? sequence : furthest;
         }
 
-        /** Also when the clock was put back as far. A slightly earlier time is usual: each thread reads the clock before its turn. */
+        /** A clock that was put back as far counts too. A slightly earlier time is normal: threads read the clock before they get the lock. */
         boolean isGivenUp(long now) {
             return Math.abs(now - seenMillis) > GIVEN_UP_MILLIS;
         }
@@ -95,7 +95,7 @@ final class RefusedBatches {
         remember(batch, retries, nowMillis);
     }
 
-    /** A batch that has arrived is not appended, or perhaps not. A second call for the same arrival changes nothing. */
+    /** A batch was refused, or its outcome is unknown. A second call for the same arrival changes nothing. */
     synchronized void refused(RecordBatch batch, long term, long nowMillis) {
         Retries known = producers.get(producer(batch));
         remember(batch, known == null ? new Retries(batch.baseSequence(), term) : known, nowMillis);
@@ -148,7 +148,7 @@ final class RefusedBatches {
                         retries.attemptBegin == sequence ? retries.attempts : 0, isBefore(retries.earliest, sequence)));
     }
 
-    /** Sequence numbers go on with 0 after the highest. */
+    /** Compares sequence numbers, which wrap to 0 after the highest. */
     static boolean isBefore(int sequence, int other) {
         int distance = (other - sequence) & Integer.MAX_VALUE;
         return distance != 0 && distance < 1 << 30;

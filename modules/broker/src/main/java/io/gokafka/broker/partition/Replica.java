@@ -30,9 +30,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This broker's replica of one log: the store, and the consensus group that keeps it equal to the others'.
+ * This broker's replica of one log: the store, and the consensus group that replicates the log.
  *
- * <p>Lifecycle: {@link #create}, then listeners are added, then {@link #open}, then {@link #close}. A fault closes it for good.
+ * <p>Lifecycle: {@link #create}, add listeners, {@link #open}, {@link #close}. A fault stops the replica for good.
  *
  * <p>Threading: safe for use by several threads. Listeners are called on the group's thread.
  */
@@ -62,50 +62,50 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         this.room = room;
     }
 
-    /** A replica that does not take part yet; its store is open. */
+    /** Creates a replica on an open store. The replica joins its group in {@link #open}. */
     public static Replica create(LogId id, ReplicaStore store) {
         return create(id, store, Room.ALWAYS);
     }
 
-    /** The same; as a follower it appends records only while there is room. */
+    /** Creates a replica that, as a follower, appends records only while the disk has space. */
     public static Replica create(LogId id, ReplicaStore store, Room room) {
         return new Replica(id, store, room);
     }
 
-    /** Adds a listener; before {@link #open}, so that it misses nothing. */
+    /** Adds a listener. Call this before {@link #open}, so that the listener misses nothing. */
     public void addListener(ReplicaListener listener) {
         listeners.add(listener);
     }
 
-    /** Adds a listener that is told of what stopped the replica; before {@link #open}. */
+    /** Adds a listener for the fault that stops the replica. Call this before {@link #open}. */
     public void addFaultListener(Consumer<Throwable> listener) {
         faultListeners.add(listener);
     }
 
-    /** Adds a listener that is told of roles only; before {@link #open}. */
+    /** Adds a listener for changes of the role. Call this before {@link #open}. */
     public void addRoleListener(Consumer<Role> listener) {
         roleListeners.add(listener);
     }
 
-    /** Begins to take part in the group of a partition, whose followers learn in time, not at once, what is committed. */
+    /** Joins the group of a partition. Followers may learn the commit index with a delay. */
     public void open(
             Consensus consensus, List<BrokerId> initialVoters, BooleanSupplier mayBeNew, LongSupplier lastTerm) {
         group = consensus.open(new GroupSpec(id, initialVoters, mayBeNew, lastTerm, false), store, this);
     }
 
-    /** Begins to take part in a group whose followers act on what is committed, as all brokers do on the metadata. */
+    /** Joins a group whose followers learn the commit index at once, because they act on it, as all brokers do on the metadata. */
     public void openPrompt(Consensus consensus, List<BrokerId> initialVoters, BooleanSupplier mayBeNew) {
         group = consensus.open(new GroupSpec(id, initialVoters, mayBeNew, () -> 0, true), store, this);
     }
 
-    /** The cluster knows that its group has begun, which never changes again. */
+    /** Notes that the cluster's metadata has recorded a leader of this group. That is never undone. */
     public void begun() {
         begun = true;
     }
 
     /**
-     * Whether the cluster knows that the group has begun. Before that nothing may be acknowledged: a replica that then loses its disk would take
-     * the group for a new one, and begin it anew with another that has not come to know it yet.
+     * Whether the metadata has recorded a leader of this group. Nothing may be acknowledged before that. A replica that lost its disk would take the
+     * group for new, and could restart the group with another replica that has no entries yet.
      */
     public boolean hasBegun() {
         return begun;
@@ -126,16 +126,13 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         return store.snapshots().load();
     }
 
-    /**
-     * Whether this replica counts in its group. One that began with an empty store, beside others that have entries, stores no vote before
-     * it has all that was committed.
-     */
+    /** Whether this replica counts for majorities. A blank replica of an existing group stores no vote until it has all committed entries. */
     public boolean hasVoted() {
         return !store.votes().load().equals(Vote.NONE);
     }
 
     /**
-     * Makes a blank replica count in its group again, though no leader has fed it. Acknowledged entries may be lost by that. Before {@link #open}.
+     * Makes a blank replica count again, without catching up from a leader. Acknowledged entries may be lost. Call this before {@link #open}.
      *
      * @param term above all terms in which the replica may have voted
      */
@@ -144,16 +141,16 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     }
 
     /**
-     * Reads what is stored beside the log, to see that it can be read.
+     * Reads the vote and the snapshot, to verify them.
      *
-     * @throws io.gokafka.api.storage.CorruptLogException when it is damaged
+     * @throws io.gokafka.api.storage.CorruptLogException when either is damaged
      */
     public void loadVoteAndSnapshot() {
         var _ = store.votes().load();
         var _ = store.snapshots().load();
     }
 
-    /** What this replica is in its group. */
+    /** This replica's role in its group. */
     public Role role() {
         return role;
     }
@@ -168,10 +165,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         return isLeader() && role.term() == term;
     }
 
-    /**
-     * Whether this replica leads and knows all that was committed before its term: what it calls the end of the committed records is
-     * no less than what any leader before it did.
-     */
+    /** Whether this replica leads and has committed its term's first entry. Its high watermark is then at least that of any earlier leader. */
     public boolean isLeaderReady() {
         return isLeader() && role instanceof Role.Leader leader && commitIndex >= leader.termStartIndex();
     }
@@ -186,7 +180,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         }
     }
 
-    /** The offset up to which entries are committed, and who waits for it to move. */
+    /** The high watermark, with its watchers. */
     public HighWatermark highWatermark() {
         return highWatermark;
     }
@@ -206,7 +200,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         return group != null && fault.get() == null && !isClosed;
     }
 
-    /** The group's state; empty before it is open, and when it is closed or has failed. */
+    /** The group's state; empty before {@link #open}, after {@link #close}, and after a fault. */
     public Optional<GroupStatus> status() {
         try {
             return Optional.ofNullable(group).filter(g -> fault.get() == null).map(ReplicaGroup::status);
@@ -265,7 +259,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         }
     }
 
-    /** Stores a snapshot of what the entries up to a committed index amount to; false when this replica cannot, as it has failed. */
+    /** Stores a snapshot of the state at a committed index. Returns false when the replica is not open or has failed, or the index is uncommitted. */
     public boolean saveSnapshot(long index, byte[] state) {
         ReplicaGroup open = group;
         if (open == null || fault.get() != null || index > commitIndex) {
@@ -275,7 +269,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         return true;
     }
 
-    /** Lets the log begin later; it never begins after the snapshot. */
+    /** Drops the entries before {@code firstIndex}. The log never begins after its snapshot. */
     public void dropPrefix(long firstIndex) {
         ReplicaGroup open = group;
         if (open != null && fault.get() == null && firstIndex > log().bounds().firstIndex()) {
@@ -293,7 +287,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         return open.changeVoters(voters).whenComplete((_, _) -> wantedVoters.remove(voters));
     }
 
-    /** Whether a broker votes by this replica's log, or a change that is under way may make the broker a voter. True in doubt. */
+    /** Whether a broker is a voter in this replica's log, or a running change may make the broker a voter. True when the status is unknown. */
     public boolean mayVote(BrokerId broker) {
         return wantedVoters.stream().anyMatch(wanted -> wanted.contains(broker))
                 || status().map(now -> now.voters().contains(broker)).orElse(true);
@@ -327,7 +321,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         return open == null ? notOpen() : open.leadAloneWithoutLoss(replicas);
     }
 
-    /** Stops the replica because of a defect or a fault found outside consensus: it must not go on showing wrong data. */
+    /** Stops the replica after a fault that was found outside of consensus, so that the replica serves no wrong data. */
     public void fail(Throwable why) {
         onFailure(why);
         ReplicaGroup open = group;
@@ -347,10 +341,10 @@ public final class Replica implements ReplicaListener, AutoCloseable {
 
     @Override
     public void onCommit(long index, long offset) {
-        highWatermark.move(offset); // before the index, by which a new leader is known to be ready
+        highWatermark.move(offset); // before the commit index, which marks a new leader as ready
         commitIndex = index;
         listeners.forEach(l -> l.onCommit(index, offset));
-        highWatermark.wakeAll(); // last, so that those who wait find all that has changed
+        highWatermark.wakeAll(); // last, so that watchers see all changes
     }
 
     @Override
@@ -384,7 +378,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
             role = new Role.Follower(role.term(), Optional.empty());
             highWatermark.wakeAll();
             listeners.forEach(l -> l.onFailure(why));
-            roleListeners.forEach(l -> l.accept(role)); // consensus tells of none any more
+            roleListeners.forEach(l -> l.accept(role)); // consensus reports no further role
             faultListeners.forEach(l -> l.accept(why));
         }
     }

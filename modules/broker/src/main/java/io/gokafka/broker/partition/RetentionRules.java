@@ -9,17 +9,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Decides what a topic's retention deletes: the oldest segments, whole, as Apache Kafka does. A segment is too old when its newest
- * record is; one whose records have no timestamps never is, and one without records is in nobody's way. Nothing beyond the high watermark goes.
+ * Decides which segments retention deletes: the oldest whole segments, as in Apache Kafka. A segment expires with its newest record. A segment whose
+ * records have no timestamps never expires. A segment without records does not block the deletion of later segments. Nothing beyond the high
+ * watermark is deleted.
  */
 final class RetentionRules {
     private RetentionRules() {}
 
     /**
-     * The offset at which a log starts when what is too old or too much is gone; 0 when nothing is.
+     * The log start offset after retention by age and by size; 0 when nothing is deleted.
      *
      * @param segments the log, oldest first
-     * @param hasRecords whether a segment without timestamps has records: compaction may have left it none
+     * @param hasRecords whether a segment without timestamps has records; compaction may have removed them all
      * @param now milliseconds since 1970
      */
     static long start(

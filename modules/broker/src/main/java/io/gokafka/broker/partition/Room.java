@@ -1,10 +1,9 @@
 package io.gokafka.broker.partition;
 
 /**
- * Whether there is room on the disk for more records. What must be written all the same (votes, the cluster's own logs, snapshots) has
- * the reserve that is kept for it.
+ * Whether the disk has space for more records. A reserve is kept for writes that cannot be refused: votes, the cluster's logs and snapshots.
  *
- * <p>Threading: safe for use by several threads, cheap, and never blocks for longer than a look at the disk.
+ * <p>Threading: safe for use by several threads. Cheap: a call blocks at most for one query of the disk's free space.
  */
 public interface Room {
     /** A disk that is never full. */
@@ -33,20 +32,20 @@ public interface Room {
     /** Whether there is more space than the reserve. */
     boolean isThere();
 
-    /** Whether a leader may take so many bytes from a producer. */
+    /** Whether a leader may append this many bytes from a producer. */
     boolean takes(int bytes);
 
     /**
-     * Whether a follower may append so many bytes of what a leader has taken: into a part of the reserve, so that what was taken when
-     * disks of equal size got full fits on all of them.
+     * Whether a follower may append this many bytes. A follower may use a part of the reserve, so that a leader's last records fit on all disks of
+     * equal size.
      */
     boolean follows(int bytes);
 
-    /** Whether the new replica of a move may append so many bytes. A move must leave room for the partitions that are here already. */
+    /** Whether the new replica of a move may append this many bytes. A move must leave space for the partitions that are here already. */
     default boolean copies(int bytes) {
         return follows(bytes);
     }
 
-    /** Whether the whole reserve is left when so many bytes are written that could wait, as those of a compaction; looks at the disk. */
+    /** Whether the whole reserve remains after a write that could wait, such as a compaction's. Queries the disk. */
     boolean leavesReserve(long bytes);
 }

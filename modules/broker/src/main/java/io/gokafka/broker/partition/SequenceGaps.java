@@ -15,20 +15,20 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Decides what becomes of a batch that does not follow its producer's last batch. Mostly the batch before it was refused, by this leader or
- * by another, and will come again. {@code OUT_OF_ORDER_SEQUENCE} would do harm then: librdkafka raises its epoch, and sends batches again
- * that the log has. So the answer is {@code OVERLOADED}, which every client retries, until it is clear that the missing batch will not come.
+ * Handles a batch that does not follow its producer's last batch. Usually some leader has refused the previous batch, which will come again.
+ * {@code OUT_OF_ORDER_SEQUENCE} would do harm then: librdkafka raises its epoch, and resends batches that the log has. So the answer is
+ * {@code OVERLOADED}, which every client retries, until the missing batch clearly will not come.
  *
  * <p>Threading: safe for use by several threads. Nothing blocks.
  */
 final class SequenceGaps {
     /**
-     * After so many attempts in a row that begin with the same batch, its producer has no earlier batch. Attempts are counted, not timed, as
+     * After this many attempts in a row that begin with the same batch, the producer has no earlier batch. Attempts are counted, not timed, because
      * clocks jump. Some clients give up after three retries.
      */
     static final int ATTEMPTS = 4;
 
-    /** Before the refusal of each retry, so that the attempts take two seconds even without a client's backoff. */
+    /** The pause before a retry is refused, so that the attempts take two seconds even without a client's backoff. */
     static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** No client sends a batch again as it is after one of these errors. */
@@ -53,12 +53,12 @@ final class SequenceGaps {
         refusals.arrived(batch, replica.role().term(), nowMillis);
     }
 
-    /** A batch is not appended, or perhaps not; called before the producer's next batch can be found out of order. */
+    /** A batch was refused, or its outcome is unknown. Call this before the producer's next batch can be found out of order. */
     void refused(RecordBatch batch) {
         refusals.refused(batch, replica.role().term(), services.clock().millis());
     }
 
-    /** The same with the reason, which may be that the batch is invalid. */
+    /** Like {@link #refused(RecordBatch)}, and notes whether the batch was invalid. */
     void refused(RecordBatch batch, RuntimeException why) {
         refused(batch);
         if (why instanceof RequestException refusal && INVALID.contains(refusal.code())) {
@@ -72,16 +72,16 @@ final class SequenceGaps {
     }
 
     /**
-     * The refusal of a batch that is not the first of its producer, whom the partition does not know. Empty when the batch is to be
-     * appended: the partition has forgotten the producer, or the topic was created anew.
+     * The refusal of an unknown producer's batch that is not the producer's first. Empty when the batch is to be appended, because the partition has
+     * forgotten the producer or the topic was created anew.
      */
     Optional<Proposal> ofUnknownProducer(Submission submission, long term) {
         return refusal(submission, 0, term, true);
     }
 
     /**
-     * The refusal of a known producer's batch that does not have the expected sequence number. Empty when the batch is to be appended: the
-     * batches before it were lost when an operator had a replica lead alone.
+     * The refusal of a known producer's batch with an unexpected sequence number. Empty when the batch is to be appended, because an unclean election
+     * has lost the batches before it.
      */
     Optional<Proposal> ofKnownProducer(Submission submission, int expected, long term) {
         RecordBatch batch = submission.batch();
@@ -157,7 +157,7 @@ final class SequenceGaps {
                 : Optional.of(outOfOrder(batch, expected, term));
     }
 
-    /** A pause holds up all answers of the connection, so the usual case, a batch behind a refused one, has none. */
+    /** A pause holds up all responses of the connection. So the usual case, a batch after a refused batch, gets no pause. */
     private Proposal retryLater(Submission submission, int expected, boolean pauses) {
         RequestException why = new RequestException(
                 ErrorCode.OVERLOADED,
@@ -174,7 +174,7 @@ final class SequenceGaps {
                 }));
     }
 
-    /** Clients do not retry this error, so the leader proves that it leads: a deposed one lacks what its successor has appended. */
+    /** Clients do not retry this error, so the leader proves its leadership first. A deposed leader lacks its successor's batches. */
     private Proposal outOfOrder(RecordBatch batch, int expected, long term) {
         String gap = gap(batch, expected);
         return failing(LeadershipProof.of(replica).thenApply(proven -> {

@@ -10,25 +10,24 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Decides what becomes of an idempotent producer's batch on the leader: it is new, a repetition, out of order or from a fenced
- * producer (KIP-98). It looks at what is in the log and at what this leader has proposed and not yet seen in it.
+ * Classifies an idempotent producer's batch on the leader: new, duplicate, out of order or fenced (KIP-98). The check covers the log, and this
+ * leader's proposals in flight.
  *
- * <p>Threading: safe for use by several threads. The {@link PartitionWriter} sees that a batch is checked and noted before the next is
- * checked; {@link #settled} comes from the group's thread, which must not wait for that.
+ * <p>Threading: safe for use by several threads. The {@link PartitionWriter}'s lock orders the checks and the proposals. The group's thread calls
+ * {@link #settled}, and must not wait for that lock.
  */
 final class SequenceGate {
-    /** What becomes of a batch. */
     sealed interface Verdict {
-        /** It follows what was there: propose it. */
+        /** The batch has the next sequence number, and is to be proposed. */
         record Next() implements Verdict {}
 
-        /** It is on its way already. */
+        /** The batch is a duplicate of a proposal in flight. */
         record InFlight(Proposal proposal) implements Verdict {}
 
-        /** It is in the log already. */
+        /** The batch is a duplicate of a batch in the log. */
         record Appended(long baseOffset, long nextOffset) implements Verdict {}
 
-        /** It leaves a gap, or is older than what is remembered. */
+        /** The batch leaves a gap, or is older than the remembered batches. */
         record OutOfOrder(int expected) implements Verdict {}
 
         /** Nothing is known of the producer, and this is not its first batch. */
@@ -57,7 +56,7 @@ final class SequenceGate {
     private final Map<Long, Tail> tails = new HashMap<>();
     private long term = -1;
 
-    /** Forgets what was proposed in an earlier term: the log alone says what became of it. */
+    /** Forgets the proposals of an earlier term. Only the log shows their outcome. */
     synchronized void enterTerm(long newTerm) {
         if (newTerm != term) {
             tails.clear();
@@ -65,11 +64,7 @@ final class SequenceGate {
         }
     }
 
-    /**
-     * Decides.
-     *
-     * @param log says what the log has of a producer; it is asked after what is in flight, so that nothing falls between
-     */
+    /** @param log looks a producer up in the log; called after the proposals in flight are read, so that no batch is missed between the two */
     synchronized Verdict check(RecordBatch batch, LongFunction<Optional<ProducerEntry>> log) {
         Tail tail = tails.get(batch.producerId());
         Optional<ProducerEntry> logged = log.apply(batch.producerId());
@@ -104,7 +99,7 @@ final class SequenceGate {
         tail.pending.add(new Pending(batch.baseSequence(), batch.lastSequence(), proposal));
     }
 
-    /** Notes that a proposal has ended: the log says the rest. Of an earlier epoch, or term, nothing is noted any more. */
+    /** Forgets a proposal that has committed or failed. Proposals of an earlier epoch or term are forgotten already. */
     synchronized void settled(long producerId, Proposal proposal) {
         Tail tail = tails.get(producerId);
         if (tail != null) {
@@ -139,9 +134,7 @@ final class SequenceGate {
         if (firstSequence == expected) {
             return new Verdict.Next();
         }
-        // Also of one that lies far behind: whether it is in the log is not known any more, and what is not there must
-        // not be
-        // acknowledged.
+        // Also for a very old batch: it may be missing from the log, so it must not be acknowledged.
         return new Verdict.OutOfOrder(expected);
     }
 

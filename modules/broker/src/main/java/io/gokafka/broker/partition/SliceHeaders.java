@@ -20,7 +20,7 @@ import java.util.NoSuchElementException;
 final class SliceHeaders implements Iterator<BatchHeader> {
     private static final int WINDOW = 32 << 10;
 
-    /** Behind a batch of this size, one read for one header costs less than a read of a whole window. */
+    /** After a batch of this size, reading one header costs less than reading a whole window. */
     private static final int LARGE = 4 << 10;
 
     private final LogSlice slice;

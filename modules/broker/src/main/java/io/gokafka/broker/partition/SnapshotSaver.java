@@ -9,8 +9,8 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves images of committed states off the group's thread, one after the other; of those that wait, only the latest. Then the log may
- * begin later.
+ * Saves images of the committed state in the background, one at a time. A newer image replaces a waiting image. A saved snapshot lets the log be
+ * trimmed.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -27,11 +27,8 @@ final class SnapshotSaver {
     private final AtomicBoolean busy = new AtomicBoolean();
 
     /**
-     * Makes one.
-     *
-     * @param save stores an image as of an index, or says that it cannot; may block
-     * @param afterwards what a newer snapshot allows; may block
-     * @param background runs both
+     * @param save stores an image at an index, or returns false; may block
+     * @param afterwards runs after each saved snapshot; may block
      */
     SnapshotSaver(BiPredicate<Long, byte[]> save, Runnable afterwards, Background background) {
         this.save = save;
@@ -57,11 +54,11 @@ final class SnapshotSaver {
         } while (next.get() != null && busy.compareAndSet(false, true));
     }
 
-    /** Saves an image. Without it the next start reads more of the log, and the log stays longer: no reason to stop anything. */
+    /** Saves an image. A failure is only logged: the next start then reads more of the log, and the log is trimmed later. */
     void now(Image image) {
         try {
             if (save.test(image.index(), image.bytes())) {
-                afterwards.run(); // else it would ask for a snapshot again, for ever
+                afterwards.run(); // only after a save, or the trim would request snapshots for ever
             }
         } catch (ConsensusException | StorageException e) {
             LOG.log(Level.INFO, "no snapshot of a partition at index {0}: {1}", image.index(), e.getMessage());

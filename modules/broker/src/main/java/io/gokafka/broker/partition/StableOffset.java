@@ -4,21 +4,16 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Up to where all transactions of a log have ended: the last stable offset (KIP-98). A transaction ends when its marker is committed, not before, for
- * an uncommitted marker may be taken back.
+ * The last stable offset, below which all transactions have ended (KIP-98). A transaction ends only when its marker is committed, because an
+ * uncommitted marker may be truncated.
  *
  * <p>Threading: {@link #within} for any thread, the rest for one at a time.
  */
 final class StableOffset {
-    /**
-     * A marker that is not known to be committed.
-     *
-     * @param index of its entry
-     * @param firstOffset of the transaction that it ends
-     */
+    /** A marker at {@code index} that is not known to be committed. Its transaction began at {@code firstOffset}. */
     private record Ending(long index, long firstOffset) {}
 
-    /** By index. The first offsets grow as well: a marker is dropped when a later one ends a transaction that began before. */
+    /** Sorted by index and by first offset: a marker is dropped when a later marker ends a transaction that began earlier. */
     private final Deque<Ending> endings = new ArrayDeque<>();
 
     private volatile long firstUnstable = TransactionTable.NONE;
@@ -26,7 +21,7 @@ final class StableOffset {
     /**
      * The last stable offset.
      *
-     * @param highWatermark read before this call: what is committed by then has been noted here
+     * @param highWatermark read before this call, so that all commits up to it are noted here
      */
     long within(long highWatermark) {
         return Math.min(highWatermark, firstUnstable);
@@ -55,12 +50,12 @@ final class StableOffset {
         return ended;
     }
 
-    /** Markers that are appended and not committed may be gone; those that are left are noted again. */
+    /** Forgets the uncommitted markers, which may have been truncated. The markers that remain in the log are noted again. */
     void forgetPending() {
         endings.clear();
     }
 
-    /** Takes over the first offset of the oldest transaction without a marker, or {@link TransactionTable#NONE}. */
+    /** Recomputes the offset. {@code firstOpen} is the first offset of the oldest transaction without a marker, or {@link TransactionTable#NONE}. */
     void update(long firstOpen) {
         firstUnstable = endings.isEmpty()
                 ? firstOpen

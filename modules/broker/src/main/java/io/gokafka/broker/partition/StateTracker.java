@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogView {
     private static final int SCAN_BYTES = 1 << 20;
 
-    /** Replaced when all is read again, never emptied: others look into its tables without the lock. */
+    /** A rebuild replaces this object and never empties it, because other threads read its tables without the lock. */
     private PartitionState state;
 
     private final CommittedPositions positions = new CommittedPositions();
@@ -50,20 +50,15 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     private @Nullable Runnable afterNextAppend;
     private boolean stale;
 
-    /** The last stable offset stays as it was until all of the log is read again: it must not be too high meanwhile. */
+    /** Freezes the last stable offset during a rebuild, because a partly read log could make that offset too high. */
     private boolean rebuilding;
 
-    /** Makes one whose tables count in no broker's budget. */
+    /** Creates a tracker whose tables count in no broker's budget. */
     StateTracker(PartitionLog log, SnapshotStore snapshots, InstantSource clock, SnapshotSaver saver) {
         this(log, snapshots, clock, saver, TableBudget.unbounded().share());
     }
 
-    /**
-     * Makes one, up to date with the log.
-     *
-     * @param saver stores images
-     * @param budget counts the sizes of the tables
-     */
+    /** Creates a tracker, and reads the log. {@code budget} counts the sizes of the tables. */
     StateTracker(
             PartitionLog log,
             SnapshotStore snapshots,
@@ -85,13 +80,13 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         return current().producers();
     }
 
-    /** The first offset that clients see; what the log has before it is no more than the rest of a batch, or about to go. */
+    /** The first offset that clients see. Stored records below this offset are the rest of a batch, or are about to be dropped. */
     @Override
     public long logStart() {
         return Math.max(positions.logStart(), log.bounds().startOffset());
     }
 
-    /** {@inheritDoc} It is not below the log's start, which may pass an open transaction. */
+    /** {@inheritDoc} Never below the log start offset, which may pass an open transaction. */
     @Override
     public long stableOffset(long highWatermark) {
         return Math.max(logStart(), positions.stableOffset(highWatermark));
@@ -139,13 +134,13 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         long offset = TransactionTable.obsoleteBelow(compactedTo, mark);
         TransactionTable table = transactions();
         if (table.abortMarkerFrom(0, 0) < offset) {
-            compactedAwayBelow = Math.max(compactedAwayBelow, offset); // first: a reader looks at it after the table
+            compactedAwayBelow = Math.max(compactedAwayBelow, offset); // first: readers check it after the table
             table.startsAt(offset);
             countTables();
         }
     }
 
-    /** What the tables may still take. */
+    /** This partition's share of the broker's budget for tables. */
     TableBudget.Share budget() {
         return budget;
     }
@@ -195,7 +190,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     @Override
     public synchronized void onAppend(LogBounds after, List<ByteBuffer> batches) {
         if (stale) {
-            rebuild(); // now, while there is little to read, and not when this replica takes the lead
+            rebuild(); // now, while there is little to read, and not when this replica becomes leader
         }
         List<RecordBatch> appended = new ArrayList<>(batches.size());
         long index = after.lastIndex();
@@ -220,7 +215,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         schedule.afterAppend(after.lastIndex(), state);
     }
 
-    /** Has something done once, on the thread that appends. It must not block. */
+    /** Runs an action once, after the next append and on the appending thread. The action must not block. */
     synchronized void afterNextAppend(Runnable action) {
         afterNextAppend = action;
     }
@@ -268,7 +263,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         countTables();
     }
 
-    /** Saves the state soon, for the snapshot is too old for what the log may drop; with the next append when one is underway. */
+    /** Saves a snapshot soon, so that more of the log can be dropped. With uncommitted entries, the image is taken after the next append. */
     synchronized void saveSoon() {
         if (isAllCommitted(commitIndex)) {
             schedule.saveCommitted(seenIndex, state);
@@ -277,7 +272,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         }
     }
 
-    /** Saves the state of a log that is not written to any more, if all of it is committed. */
+    /** Saves the state of a log that gets no more appends, if the whole log is committed. */
     void saveAtClose(long committed) {
         Image last;
         synchronized (this) {
@@ -295,9 +290,9 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     }
 
     /**
-     * Takes note of a batch; a rebuild may have read an entry already whose append is reported only now.
+     * Applies a batch, unless a rebuild has read the batch before its append was reported.
      *
-     * @param index of the last entry that it stands for
+     * @param index the last index that the batch covers
      */
     private void note(long index, RecordBatch batch) {
         if (index <= seenIndex) {
@@ -329,7 +324,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         return state;
     }
 
-    /** Reads what the log has after the snapshot. A snapshot that is ahead of the log covers all of it. */
+    /** Rebuilds the state from the snapshot and the entries after it. A snapshot that is ahead of the log covers the whole log. */
     private void rebuild() {
         rebuilding = true;
         Optional<Snapshot> snapshot = snapshots.load();

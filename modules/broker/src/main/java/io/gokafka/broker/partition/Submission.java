@@ -9,7 +9,7 @@ import java.util.Optional;
  * A batch of an idempotent producer that is to be appended.
  *
  * @param batch the batch
- * @param transaction the transaction that it belongs to
- * @param patience how long its producer waits
+ * @param transaction the batch's transaction, if any
+ * @param patience how long the producer waits for the answer
  */
 record Submission(RecordBatch batch, Optional<TransactionRef> transaction, Duration patience) {}

@@ -3,8 +3,8 @@ package io.gokafka.broker.partition;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the tables that all partitions of a broker keep in memory: aborted transactions and idempotent producers. Every replica counts. A
- * follower must take what its leader has taken, so it is the leaders that refuse what would make a table grow.
+ * Bounds the tables that all partitions of a broker keep in memory: aborted transactions and idempotent producers. Every replica counts. A follower
+ * must accept its leader's entries, so only leaders refuse batches that would grow a table.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -15,7 +15,7 @@ public final class TableBudget {
     /** A producer takes 190 to 370 bytes, by the number of its batches. */
     private static final int HEAP_FOR_A_PRODUCER = 700;
 
-    /** A partition with more than this part of the broker's aborted transactions is refused before the others are. */
+    /** A partition with more than {@code 1 / LARGE_PART} of the broker's limit of aborted transactions is refused before the others. */
     private static final int LARGE_PART = 256;
 
     private final long mostAborted;
@@ -28,22 +28,22 @@ public final class TableBudget {
         this.mostProducers = mostProducers;
     }
 
-    /** For a broker with a heap of so many bytes. */
+    /** The budget for a heap of this many bytes. */
     public static TableBudget ofHeap(long bytes) {
         return new TableBudget(bytes / HEAP_FOR_AN_ABORTED, bytes / HEAP_FOR_A_PRODUCER);
     }
 
-    /** Only the bounds of each partition hold. */
+    /** A budget without a limit for the broker. Each partition's own limits still hold. */
     public static TableBudget unbounded() {
         return ofHeap(Long.MAX_VALUE);
     }
 
-    /** The part of one partition, which is empty at first. */
+    /** Creates an empty share for one partition. */
     Share share() {
         return new Share();
     }
 
-    /** What one partition has, and what it may add. */
+    /** One partition's use of the budget. */
     final class Share implements AutoCloseable {
         private volatile int ownAborted;
         private int ownProducers;
@@ -61,7 +61,7 @@ public final class TableBudget {
             }
         }
 
-        /** Whether a transaction may begin, which may end as one more aborted one. */
+        /** Whether a transaction may begin. Any transaction may add an aborted transaction to the table. */
         boolean hasRoomForTransaction() {
             boolean isLarge = ownAborted > mostAborted / LARGE_PART;
             return ownAborted < TransactionTable.MOST_ABORTED

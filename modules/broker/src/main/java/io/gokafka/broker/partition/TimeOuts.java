@@ -9,14 +9,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Ends what takes too long. Nearly everything is done in time, and costs no wake-up of another thread then: neither when its time begins, as
- * there is always something that ends earlier, nor when it is done. {@link CompletableFuture#orTimeout} and a timed park of a virtual thread wake one for
- * both, for each batch that is produced or waited for.
+ * Timeouts that usually wake no timer thread. Scheduling wakes no thread, because a sentinel task is due earlier. Cancelling wakes none either.
+ * {@link CompletableFuture#orTimeout} and a virtual thread's timed park wake a thread for both, for every produced or awaited batch.
  *
  * <p>Threading: safe for use by several threads; one platform thread waits for the earliest end.
  */
 final class TimeOuts {
-    /** Whatever is first to end wakes the timer when it begins: this one is, and begins anew only so often. */
+    /** The period of the sentinel task. Only a task that becomes the earliest wakes the timer, and the sentinel is usually the earliest. */
     private static final long FIRST_MILLIS = 250;
 
     private static final ScheduledThreadPoolExecutor TIMER = timer();
@@ -33,7 +32,7 @@ final class TimeOuts {
                         .inheritInheritableThreadLocals(false)
                         .name("time-outs")
                         .factory());
-        timer.setRemoveOnCancelPolicy(true); // nothing stays behind of what was done in time
+        timer.setRemoveOnCancelPolicy(true); // a cancelled timeout leaves the queue at once
         return timer;
     }
 
@@ -46,7 +45,7 @@ final class TimeOuts {
         return future;
     }
 
-    /** Runs something short on the timer's thread after a time, unless it is cancelled before. */
+    /** Runs a short task on the timer's thread after a delay, unless the task is cancelled. */
     static Future<?> in(long nanos, Runnable what) {
         if (!used) {
             used = true;
@@ -62,7 +61,7 @@ final class TimeOuts {
         var _ = TIMER.schedule(TimeOuts::first, FIRST_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Goes on as long as there is traffic. */
+    /** Schedules the sentinel again while timeouts are in use. */
     private static void first() {
         if (used) {
             awaitFirst();

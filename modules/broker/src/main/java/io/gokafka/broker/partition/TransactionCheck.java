@@ -8,8 +8,8 @@ import io.gokafka.api.request.TransactionRef;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Asks a transaction's coordinator whether a partition belongs to the producer's open transaction, before the first record of it is appended. Without
- * this, a late record would open a transaction that nobody ends, and readers of committed records would wait for ever.
+ * Asks the coordinator whether a partition belongs to a producer's open transaction, before the transaction's first record is appended there.
+ * Otherwise a late record would open a transaction that nobody ends, and {@code READ_COMMITTED} readers would wait for ever.
  *
  * <p>Threading: safe for use by several threads; does not block.
  */
@@ -20,11 +20,11 @@ public interface TransactionCheck {
             new RequestException(ErrorCode.UNSUPPORTED, "this broker runs without transactions"));
 
     /**
-     * Asks; a partition that {@linkplain TransactionRef#joins joins} by this is added.
+     * Asks the coordinator, which adds the partition to the transaction if the request {@linkplain TransactionRef#joins joins}.
      *
      * @return the transaction's number, which grows with each transaction of the producer. Fails with
-     *     {@link io.gokafka.api.request.RequestException}: see {@link io.gokafka.api.request.JoinTransaction}; {@code UNAVAILABLE} when the coordinator
-     *     cannot be asked
+     *     {@link io.gokafka.api.request.RequestException}: see {@link io.gokafka.api.request.JoinTransaction}; {@code UNAVAILABLE} when the
+     *     coordinator cannot be asked
      */
     CompletableFuture<Long> check(TransactionRef transaction, ProducerIdentity producer, TopicPartition partition);
 }

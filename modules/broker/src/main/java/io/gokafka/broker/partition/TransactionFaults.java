@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionException;
 final class TransactionFaults {
     private TransactionFaults() {}
 
-    /** An error of the coordinator's own log must not be taken for one of the partition: the client would look for another leader. */
+    /** An error of the coordinator's own log must not look like the partition's error, or the client would look for another leader. */
     static RuntimeException ofProduce(Throwable fault) {
         Throwable cause =
                 fault instanceof CompletionException wrapped && wrapped.getCause() != null ? wrapped.getCause() : fault;

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Decides on the leader whether a transactional batch may be appended. The first of a transaction waits until the transaction's coordinator has said that the
- * partition belongs to it; the batches behind it wait in their order. A marker that is appended meanwhile ends the transaction that was asked
- * about, so its coordinator is asked again: a record behind the marker would open a transaction that nobody ends.
+ * Decides on the leader whether a transactional batch may be appended. A transaction's first batch waits until the coordinator confirms that the
+ * partition belongs to the transaction. Later batches queue behind that batch. If a marker is appended meanwhile, the coordinator is asked again,
+ * because a record after the marker would open a transaction that nobody ends.
  *
  * <p>Threading: guarded by the {@link PartitionWriter}'s lock.
  */
 final class TransactionGate {
-    /** With so many markers in memory, those whose outcome is known are dropped. */
+    /** With this many markers in memory, the markers with a known outcome are dropped. */
     private static final int MOST_SETTLED = 100;
 
     /** A batch that waits, and its outcome. */
@@ -33,7 +33,7 @@ final class TransactionGate {
             return new Proposal(appended, committed);
         }
 
-        /** It shares the fate of a proposal that was made of it. */
+        /** Completes this batch's futures with the outcome of its proposal. */
         void follow(Proposal made) {
             follow(made.appended(), appended);
             follow(made.committed(), committed);
@@ -55,7 +55,7 @@ final class TransactionGate {
         }
     }
 
-    /** A question to the coordinator, and who waits for the answer. */
+    /** A pending check with the coordinator, and the batches that wait for the answer. */
     static final class Question {
         private final ProducerIdentity producer;
         private long term;
@@ -71,7 +71,7 @@ final class TransactionGate {
             return producer;
         }
 
-        /** The batch that it is asked for. */
+        /** The batch that caused the check. */
         Submission first() {
             return waiting.getFirst().batch();
         }
@@ -87,11 +87,7 @@ final class TransactionGate {
         }
     }
 
-    /**
-     * A marker that was proposed.
-     *
-     * @param number of the transaction that it ends
-     */
+    /** A proposed marker, which ends the transaction with this {@code number}. */
     record Ending(long number, Proposal proposal) {
         boolean isSettled() {
             return proposal.committed().isDone();
@@ -103,12 +99,12 @@ final class TransactionGate {
     /** Transactions that the coordinator has confirmed to this leader. */
     private final Map<Long, Short> confirmed = new HashMap<>();
 
-    /** The last marker that was proposed for each producer. Once its outcome is known, the log tells it. */
+    /** The last proposed marker of each producer. Once a marker's outcome is known, the log is consulted instead. */
     private final Map<Long, Ending> ending = new HashMap<>();
 
     private long term = -1;
 
-    /** What was confirmed to an earlier leader, or in an earlier term, may have ended since: the log alone says what is open. */
+    /** Forgets the confirmations of an earlier term. Those transactions may have ended since, and only the log shows which are open. */
     void enterTerm(long newTerm) {
         if (newTerm != term) {
             confirmed.clear();
@@ -141,7 +137,7 @@ final class TransactionGate {
         return question;
     }
 
-    /** The coordinator has confirmed; returns whether that still counts. If not, it has to be asked again. */
+    /** Records the coordinator's confirmation. Returns false when a marker or a new term has outdated it, so the coordinator must be asked again. */
     boolean confirm(Question question) {
         if (question.outdated || question.term != term) {
             question.outdated = false;

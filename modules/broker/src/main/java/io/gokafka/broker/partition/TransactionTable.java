@@ -20,8 +20,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The transactions of a partition: which are open, and which were aborted and still have records here. A function of the log: no open transaction
- * is ever forgotten.
+ * A partition's open transactions, and its aborted transactions that still have records. Derived from the log; no open transaction expires.
  *
  * <p>Threading: safe for use by several threads.
  */
@@ -29,7 +28,7 @@ final class TransactionTable {
     /** No offset: nothing is open. */
     static final long NONE = Long.MAX_VALUE;
 
-    /** With so many aborted transactions, which take 32 MB of its snapshot, a partition lets no other begin. */
+    /** At this many aborted transactions, which take 32 MB of the snapshot, a partition refuses new transactions. */
     static final int MOST_ABORTED = 1_000_000;
 
     /**
@@ -46,9 +45,8 @@ final class TransactionTable {
      *
      * @param producerId its producer
      * @param firstOffset the offset of its first record
-     * @param markerOffset the offset of the marker that ended it
-     * @param stableOffset the first offset of the transactions that were open then, or the offset after the marker: no transaction that ends later
-     *     begins before it
+     * @param markerOffset the offset of the abort marker
+     * @param stableOffset the last stable offset right after the marker; no transaction that ends later begins before this offset
      */
     record Aborted(long producerId, long firstOffset, long markerOffset, long stableOffset) {}
 
@@ -81,7 +79,7 @@ final class TransactionTable {
         }
     }
 
-    /** The log starts at an offset now: what was aborted before it has no records any more. */
+    /** Forgets the aborted transactions whose markers are below an offset, because their records are gone. */
     synchronized void startsAt(long offset) {
         if (offset > forgottenBelow) {
             forgottenBelow = offset;
@@ -104,12 +102,12 @@ final class TransactionTable {
         return open.isEmpty() ? NONE : open.firstEntry().getValue().firstOffset();
     }
 
-    /** Whether one was aborted whose marker stands at an offset or later. */
+    /** Whether there is an abort marker at or after an offset. */
     synchronized boolean hasAbortedFrom(long offset) {
         return aborted.size() > 0 && aborted.lastMarker() >= offset;
     }
 
-    /** The marker of an aborted transaction: of those at an offset or later, so many are passed over. {@link #NONE} when there are no more. */
+    /** The offset of the first abort marker at or after an offset, after skipping {@code passedOver} markers; {@link #NONE} for none. */
     synchronized long abortMarkerFrom(long offset, int passedOver) {
         if (aborted.size() <= passedOver || aborted.lastMarker() < offset) {
             return NONE;
@@ -137,11 +135,11 @@ final class TransactionTable {
     }
 
     /**
-     * The aborted transactions that a reader of some batches has to know, in the order in which they ended. Not one whose marker is missing where
-     * the batches should have it: compaction has removed that after all its records, and a reader who waited for the marker would pass over what was
-     * committed later.
+     * The aborted transactions that a reader of these batches must know, in the order of their markers. A transaction is left out when its marker is
+     * missing from the batches' range. Compaction has removed that marker after all its records, and a reader that waited for the marker would skip
+     * records that were committed later.
      *
-     * @param batches as they follow each other in the log
+     * @param batches consecutive batches of the log
      */
     List<Aborted> aborted(Iterator<BatchHeader> batches) {
         long from = NONE;
@@ -166,7 +164,7 @@ final class TransactionTable {
     }
 
     /**
-     * The aborted transactions that may have records in what a replica compacts next. Those that were compacted long ago are forgotten.
+     * The aborted transactions that may have records in the range that this replica compacts next. Forgets the obsolete transactions first.
      *
      * @param compactedTo the offset up to which this replica has compacted its log
      */
@@ -180,16 +178,16 @@ final class TransactionTable {
         return spans.build();
     }
 
-    /** The offset below which no aborted transaction is needed any more: its records are gone here, and its marker may go everywhere. */
+    /** Below this offset, aborted transactions are obsolete: this replica has removed their records, and any replica may remove their markers. */
     static long obsoleteBelow(long compactedTo, CompactionMark mark) {
         return Math.min(compactedTo, Math.min(mark.tombstonesBelow(), mark.producersFrom()));
     }
 
     /**
-     * Notes that all transactions that began before an offset have ended: a mark of compaction says so. One that is still open here was committed, and
-     * compaction had removed its marker elsewhere before this replica was sent the rest of the log.
+     * Ends the transactions that began before a compaction mark's offset. Such a transaction that is still open here was committed: another replica's
+     * compaction removed the marker before this replica got that part of the log.
      *
-     * @param producers those of the same log
+     * @param producers the producers of the same log
      */
     void endedBelow(long offset, ProducerTable producers) {
         if (firstOpenOffset() >= offset) {
@@ -201,7 +199,7 @@ final class TransactionTable {
             if (each.firstOffset() >= offset) {
                 later.put(producer, each);
             } else if (hasWrittenFrom(
-                    offset, producers.get(producer))) { // in another transaction, which began there or behind
+                    offset, producers.get(producer))) { // in a later transaction
                 goOn.put(producer, new Open(each.epoch(), offset, each.since()));
             }
         });

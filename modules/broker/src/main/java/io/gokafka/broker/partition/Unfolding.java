@@ -19,10 +19,10 @@ import java.util.function.Supplier;
  * keep its carrier from Raft.
  */
 public final class Unfolding {
-    /** The most bytes that a batch may unfold to: twice the largest batch that there can be. */
+    /** The most bytes that a batch may decompress to: twice the largest possible batch. */
     static final int MAX_BYTES = KeyedRecords.MAX_UNFOLDED;
 
-    /** Ordinary batches unfold to less, and wait for nobody. */
+    /** Ordinary batches decompress to less, and are handled on the caller's thread. */
     static final int SMALL_BYTES = 1 << 20;
 
     static final CpuThreads LARGE = new CpuThreads("large batches", 1, 1 << 16);
@@ -41,7 +41,7 @@ public final class Unfolding {
     }
 
     /**
-     * Runs what reads a whole entry into memory. Large entries are read one at a time, as any number of clients may ask at once.
+     * Runs a task that reads a whole entry into memory. Large entries are read one at a time, because any number of clients may ask at once.
      *
      * @param look must not return the bytes
      */
@@ -57,9 +57,9 @@ public final class Unfolding {
     }
 
     /**
-     * What is found in a batch's records.
+     * Decompresses a batch, and applies a function to its records.
      *
-     * @throws InvalidBatchException when they cannot be read, or unfold to too much
+     * @throws InvalidBatchException when the records cannot be read, or decompress to more than {@link #MAX_BYTES}
      */
     public static <T> T of(RecordBatch batch, Function<RawRecords, T> look) {
         if (batch.compression() == Compression.NONE) {
@@ -72,7 +72,7 @@ public final class Unfolding {
         return LARGE.call(List.of("decompression"), () -> counted(RawRecords.of(batch, MAX_BYTES), look));
     }
 
-    /** Also empty for a damaged batch: a codec need not tell damage from size. The last try reports the damage. */
+    /** The records, if they fit. Also empty for a damaged batch, since a codec may not tell damage from size; the last attempt reports damage. */
     static Optional<RawRecords> within(RecordBatch batch, int maxBytes) {
         try {
             return batch.sizeInBytes() > maxBytes ? Optional.empty() : Optional.of(RawRecords.of(batch, maxBytes));

@@ -4,9 +4,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A thread that waits for something to change. A wake-up that comes before the wait is not lost.
+ * Lets a thread wait for a change. A wake-up that comes before the wait is not lost.
  *
- * <p>Threading: one thread waits, the one that made it; any thread wakes it.
+ * <p>Threading: the thread that created this object waits; any thread may wake it.
  */
 public final class WakeUp {
     private final Thread waiter = Thread.currentThread();
@@ -20,7 +20,7 @@ public final class WakeUp {
         }
     }
 
-    /** Forgets earlier wake-ups; look at the state after this, then wait. */
+    /** Forgets earlier wake-ups. Call this first, then check the state, then wait. */
     public void reset() {
         woken = false;
     }

@@ -9,10 +9,10 @@ import java.nio.channels.WritableByteChannel;
 import java.util.function.Function;
 
 /**
- * A slice of whose damage its replica is told, even when nobody notices before its bytes are sent to a client.
+ * A slice that reports damage to its replica, even when the damage is found only while the bytes are sent to a client.
  *
  * @param slice the bytes
- * @param onDamage told of it; returns what a client is told that nothing was sent to yet
+ * @param onDamage gets the damage; returns the error for a client whose response has not begun
  * @param compactedAwayBelow {@link LogView#compactedAwayBelow} before the bytes were read
  */
 record WatchedSlice(LogSlice slice, Function<CorruptLogException, RequestException> onDamage, long compactedAwayBelow)

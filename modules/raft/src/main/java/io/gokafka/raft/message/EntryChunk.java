@@ -5,19 +5,18 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Consecutive entries as they travel: their batches, one after the other. The bytes are never changed once it is made.
+ * Consecutive entries, as the batches of one message. The bytes never change.
  *
- * @param first index of the first that is meant; the first batch may be a {@linkplain io.gokafka.api.record.Hole hole} that begins before
- *     it
- * @param last index of the last
+ * @param first index of the first entry; the first batch may be a {@linkplain io.gokafka.api.record.Hole hole} that begins before this index
+ * @param last index of the last entry
  * @param prevTerm term of the entry before the first
- * @param array has the bytes
- * @param offset where they begin
- * @param length how many
+ * @param array holds the batches
+ * @param offset where the batches begin in the array
+ * @param length the size of the batches in bytes
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by identity, if at all
 public record EntryChunk(long first, long last, long prevTerm, byte[] array, int offset, int length) {
-    /** Of whole batches; a single one that has an array is not copied. */
+    /** A chunk of whole batches. A single batch with a backing array is not copied. */
     public static EntryChunk of(long first, long prevTerm, List<ByteBuffer> batches) {
         ByteBuffer only = batches.getFirst();
         long last = first + batches.size() - 1;
@@ -31,7 +30,7 @@ public record EntryChunk(long first, long last, long prevTerm, byte[] array, int
         return new EntryChunk(first, last, prevTerm, all.array(), 0, size);
     }
 
-    /** Of chunks that follow each other; a single one is not copied. */
+    /** Joins consecutive chunks. A single chunk is not copied. */
     public static EntryChunk joined(List<EntryChunk> run) {
         EntryChunk head = run.getFirst();
         if (run.size() == 1) {
@@ -43,7 +42,7 @@ public record EntryChunk(long first, long last, long prevTerm, byte[] array, int
         return new EntryChunk(head.first, run.getLast().last, head.prevTerm, all.array(), 0, all.capacity());
     }
 
-    /** Of what was read from a log, from an index on. */
+    /** Copies entries that were read from a log, beginning at index {@code first}. */
     public static EntryChunk read(long first, long prevTerm, EntryRun read) {
         ByteBuffer copy =
                 ByteBuffer.allocate(read.bytes().remaining()).put(read.bytes().duplicate());

@@ -18,7 +18,7 @@ import java.util.Optional;
 /** {@link RaftMessage} as bytes: a version, a type, the fields. */
 public final class MessageCodec {
     private static final int VERSION = 2;
-    /** Their places in these lists are on the wire: add at the end only. */
+    /** The positions in these lists are sent on the wire: add at the end only. */
     private static final List<Kind> KINDS = List.of(Kind.PRE_VOTE, Kind.VOTE, Kind.FIRST_VOTE);
 
     private static final List<Verdict> VERDICTS = List.of(Verdict.GRANTED, Verdict.LED, Verdict.STALE, Verdict.BLANK);
@@ -26,7 +26,7 @@ public final class MessageCodec {
 
     private MessageCodec() {}
 
-    /** Encodes. */
+    /** Encodes a message. */
     public static byte[] encode(RaftMessage message) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -39,7 +39,7 @@ public final class MessageCodec {
     }
 
     /**
-     * Decodes.
+     * Decodes a message.
      *
      * @throws IOException when the bytes are no message of this version
      */

@@ -7,65 +7,65 @@ import io.gokafka.raft.rules.VoteRules.Verdict;
 import java.util.List;
 import java.util.Optional;
 
-/** A message between two replicas of a group. Any of them may get lost; none is taken for delivered before its answer. */
+/** A message between two replicas of a group. Any message may be lost: only its answer proves the delivery. */
 public sealed interface RaftMessage {
-    /** The sender's term; what the term means is said with each message. */
+    /** The term that the message carries. Each message type says which term that is. */
     long term();
 
     /**
-     * A leader's entries, or its claim about its log (Raft, AppendEntries); the entries are the payload.
+     * A leader's AppendEntries (Raft, section 5.3). The entries are the payload; a message without entries only compares the logs.
      *
      * @param term the leader's term
-     * @param seq the leader's count of messages in that term
-     * @param prevIndex index of the entry before them
-     * @param prevTerm its term
-     * @param count number of entries; when the first batch is a {@linkplain io.gokafka.api.record.Hole hole} that begins before
-     *     {@code prevIndex + 1}, what it stands for before that is not counted
+     * @param seq the message's sequence number in that term
+     * @param prevIndex index of the entry before the sent entries
+     * @param prevTerm the term at {@code prevIndex}
+     * @param count number of entries after {@code prevIndex}; the first batch may be a {@linkplain io.gokafka.api.record.Hole hole} that begins
+     *     earlier
      * @param commit the leader's commit index; 0 while no entry of its term is committed
-     * @param reply whether an answer is wanted when all is well
+     * @param reply whether the follower answers even when the logs match and no entry is new
      */
     record AppendEntries(long term, long seq, long prevIndex, long prevTerm, long count, long commit, boolean reply)
             implements RaftMessage {}
 
     /**
-     * The logs are the same up to an index.
+     * The follower's log matches the leader's log up to an index.
      *
      * @param term the follower's term
-     * @param seq of the latest message that it has processed
-     * @param match everything up to here is the leader's, and durable
-     * @param voting whether the follower remembers its votes and acknowledgements, so that it counts
+     * @param seq sequence number of the latest message that the follower has processed
+     * @param match the follower has the leader's entries durable up to this index
+     * @param voting whether the follower counts for majorities; false while the follower is blank
      */
     record AppendAck(long term, long seq, long match, boolean voting) implements RaftMessage {}
 
     /**
-     * The logs differ, or the leader's term is over.
+     * The follower rejects a message: the logs differ, or the leader's term is over.
      *
      * @param term the follower's term
-     * @param seq of the message that is answered
-     * @param tryAt where to compare next
+     * @param seq sequence number of the rejected message
+     * @param tryAt the index to compare next
      */
     record AppendNack(long term, long seq, long tryAt) implements RaftMessage {}
 
     /**
-     * The leader's log begins behind the follower's end: a part of the leader's snapshot, with where its log begins.
+     * One part of the leader's snapshot, for a follower whose log ends before the leader's log begins.
      *
      * @param term the leader's term
-     * @param seq the leader's count
+     * @param seq the message's sequence number
      * @param head what is the same in all parts
      * @param position where this part stands in the snapshot's state
      */
     record InstallSnapshot(long term, long seq, Head head, int position) implements RaftMessage {
         /**
-         * What is sent.
+         * Describes the snapshot, and the start of the leader's log.
          *
          * @param firstIndex the leader's first index
-         * @param startOffset the offset there
-         * @param previousTerm term of the entry before it
+         * @param startOffset the offset at {@code firstIndex}
+         * @param previousTerm term of the entry before {@code firstIndex}
          * @param index the snapshot's index
-         * @param snapshotTerm its term
-         * @param offset its offset
-         * @param voters its voters
-         * @param total size of its state in bytes
+         * @param snapshotTerm the snapshot's term
+         * @param offset the snapshot's offset
+         * @param voters the snapshot's voters
+         * @param total size of the snapshot's state in bytes
          */
         public record Head(
                 long firstIndex,
@@ -82,29 +82,29 @@ public sealed interface RaftMessage {
      * Parts of a snapshot have arrived.
      *
      * @param term the follower's term
-     * @param seq of the part that is answered
-     * @param received how many bytes of the state it has
+     * @param seq sequence number of the acknowledged part
+     * @param received how many bytes of the snapshot's state the follower has
      */
     record InstallAck(long term, long seq, int received) implements RaftMessage {}
 
     /**
-     * An organiser asks for a vote.
+     * The organiser of an election asks for a vote.
      *
-     * @param term the term that it wants to begin
-     * @param kind what it asks
+     * @param term the term that the organiser wants to begin
+     * @param kind the kind of vote
      */
     record VoteRequest(long term, Kind kind) implements RaftMessage {}
 
     /**
-     * The answer.
+     * A voter's answer to a {@link VoteRequest}.
      *
      * @param term the voter's term
-     * @param asked the term that it was asked for
-     * @param kind what it was asked
-     * @param verdict its answer
-     * @param end the end of its log, durable
-     * @param voters the voters by its log
-     * @param leader the leader that it knows
+     * @param asked the term of the request
+     * @param kind the kind of the request
+     * @param verdict whether the vote is granted, or why not
+     * @param end the end of the voter's log; durable when a vote other than a pre-vote is granted
+     * @param voters the voters according to the voter's log
+     * @param leader the leader that the voter knows and can reach
      */
     record VoteResponse(
             long term,
@@ -116,10 +116,10 @@ public sealed interface RaftMessage {
             Optional<BrokerId> leader)
             implements RaftMessage {}
 
-    /** The organiser tells the receiver that it leads the term. */
+    /** The organiser names the receiver as the leader of the term. */
     record Elected(long term) implements RaftMessage {}
 
-    /** A replica asks who leads, and to be given the log. */
+    /** A replica asks who leads. A leader answers by replicating its log to that replica. */
     record LeaderQuery(long term) implements RaftMessage {}
 
     /** Who leads, as far as the sender knows. */
@@ -128,8 +128,8 @@ public sealed interface RaftMessage {
     /**
      * The sender does not lead.
      *
-     * @param term its term
-     * @param leaves whether it takes no part at all any more
+     * @param term the sender's term
+     * @param leaves whether the sender's replica was closed or has failed
      */
     record Resign(long term, boolean leaves) implements RaftMessage {}
 
@@ -145,7 +145,7 @@ public sealed interface RaftMessage {
     /**
      * How far the sender's broker is above its limit for receiving, by the entries of all leaders.
      *
-     * @param term of the message that is answered
+     * @param term the term of the {@link Throttled} message that is answered
      * @param bytes the leader waits as long as the limit needs for these bytes; negative when the limit has room
      */
     record ThrottleDebt(long term, long bytes) implements RaftMessage {}

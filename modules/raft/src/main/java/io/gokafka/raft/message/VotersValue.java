@@ -10,12 +10,12 @@ import java.util.Optional;
 public final class VotersValue {
     private VotersValue() {}
 
-    /** Makes the entry. */
+    /** Builds the entry that names the voters. */
     public static RecordBatch toBatch(List<BrokerId> voters, boolean changed, long timestamp) {
         return VotersEntry.toBatch(voters, changed, timestamp);
     }
 
-    /** The voters in an entry; empty when it is another entry. */
+    /** The voters that a batch names; empty when the batch is no voters entry. */
     public static Optional<List<BrokerId>> of(RecordBatch batch) {
         return VotersEntry.of(batch);
     }

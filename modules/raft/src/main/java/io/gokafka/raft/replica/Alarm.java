@@ -14,14 +14,14 @@ final class Alarm {
     private final GroupContext context;
     private long lastNumber = NONE;
 
-    /** The number of the task that is to run; the timer's thread reads it, too. */
+    /** The number of the pending task. The timer's thread reads this field too. */
     private volatile long wanted = NONE;
 
     Alarm(GroupContext context) {
         this.context = context;
     }
 
-    /** Sets it; does nothing while it is set. */
+    /** Schedules a task, unless a task is pending already. */
     void set(Duration delay, Runnable task) {
         if (isSet()) {
             return;

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class AnswerTimes {
-    /** A new sample has one part in so many of the average. */
+    /** A new sample has the weight {@code 1 / SMOOTHING} in the average. */
     private static final int SMOOTHING = 8;
 
-    /** Longer times count as this one, so that an outage is soon forgotten. */
+    /** Samples are capped at this time, so that an outage is soon forgotten. */
     private static final long LONGEST_NANOS = 200_000_000;
 
     private final Map<BrokerId, Long> averages = new ConcurrentHashMap<>();
@@ -39,7 +39,7 @@ public final class AnswerTimes {
         return (order == 0 ? one.compareTo(other) : order) < 0;
     }
 
-    /** 0, 1, 2, 4, 8 and so on. */
+    /** The average in milliseconds, rounded down to 0 or a power of two. */
     private long roughMillis(BrokerId broker) {
         return Long.highestOneBit(TimeUnit.NANOSECONDS.toMillis(of(broker)));
     }

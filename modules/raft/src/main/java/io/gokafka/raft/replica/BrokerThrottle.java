@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threading.</b> Safe for use by several threads, none of which ever waits.
  */
 public final class BrokerThrottle {
-    /** A message takes a tenth of a second's bytes, so that a low rate is steady too. */
+    /** A message carries the bytes of a tenth of a second, so that a low rate is steady too. */
     private static final int MESSAGES_A_SECOND = 10;
 
     private static final int SMALLEST_MESSAGE = 4 << 10;
@@ -64,14 +64,14 @@ public final class BrokerThrottle {
     private final Timers timers;
     private final RateLimit sending;
     private final RateLimit receiving;
-    /** The receiver that was served last is the last. */
+    /** Ordered by the last grant: the receiver that was served last comes last. */
     private final SequencedMap<BrokerId, Receiver> receivers = new LinkedHashMap<>();
 
     private volatile Throttles throttles = Throttles.NONE;
     private boolean isTimerSet;
     private long timerAt;
 
-    /** Without limits at first. */
+    /** Creates a throttle without limits. */
     public BrokerThrottle(BrokerId self, Timers timers) {
         this.self = self;
         this.timers = timers;
@@ -144,7 +144,7 @@ public final class BrokerThrottle {
         return receiving.debt(now);
     }
 
-    /** A receiver has told its debt. */
+    /** Records the debt that a receiver has reported. */
     synchronized void told(BrokerId by, long debt) {
         receiver(by).limit().raiseTo(debt, timers.nanos());
     }

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** How much of a group may wait for its commit: callers wait rather than memory fills. Safe for use by several threads. */
+/** Bounds the uncommitted bytes of one group: proposers wait, so that memory does not fill. Safe for use by several threads. */
 public final class ByteBudget {
-    /** What a group may have in flight while all groups of the broker together have too much. One entry always may. */
+    /** A group's limit while all groups of the broker together have too much in flight. A single entry is always allowed. */
     private static final int WHEN_SHORT = 64 << 10;
 
     private final CatchUpBudget broker;
@@ -19,7 +19,7 @@ public final class ByteBudget {
         this.room = new Semaphore(size);
     }
 
-    /** Takes room, waiting for it; an entry that is larger than the whole budget takes all of it. */
+    /** Reserves bytes, and returns false after the timeout. An entry that is larger than the budget takes the whole budget. */
     public boolean take(int bytes, Duration timeout) {
         int kept = Math.min(bytes, size);
         int wanted = broker.hasTooMuchInFlight() ? Math.clamp((long) size - WHEN_SHORT + kept, kept, size) : kept;

@@ -12,15 +12,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * How much of what was read for replicas that are behind may be on its way to one broker, over all groups. A broker that was away is
- * behind in all of them: what the leader of many reads for it as fast as its disk can must not pile up in front of a slower network.
+ * Bounds the catch-up bytes in flight to one broker, over all groups. A broker that was away is behind in all groups. A leader's disk may read faster
+ * than the network sends, and the bytes must not pile up in memory.
  *
- * <p>It also adds up what all leaders of the broker keep in memory because their followers lag.
+ * <p>This class also counts the memory that this broker's leaders use for uncommitted entries and for lagging followers.
  *
- * <p><b>Threading.</b> Safe for use by several threads, none of which ever waits: who finds no room is served later, in turn.
+ * <p><b>Threading.</b> Safe for use by several threads. No thread waits: a request that does not fit is granted later, in order.
  */
 public final class CatchUpBudget {
-    /** Keeps a fast network busy, is through a slow one before it is taken for lost, and fits into a small heap for several brokers. */
+    /** Enough to keep a fast network busy. Small enough to cross a slow network before a retry, and for a small heap with several peers. */
     public static final int BYTES = 16 << 20;
 
     private static final class Peer {
@@ -28,7 +28,7 @@ public final class CatchUpBudget {
         private long taken;
     }
 
-    /** Room for one message. */
+    /** The reservation for one message. */
     final class Share {
         private final Peer peer;
         private final Consumer<Share> onGranted;
@@ -41,7 +41,7 @@ public final class CatchUpBudget {
             this.onGranted = onGranted;
         }
 
-        /** The message is of another size than was thought. */
+        /** Corrects the reservation to the message's actual size. */
         void resize(int actual) {
             synchronized (peer) {
                 if (granted) {
@@ -52,7 +52,7 @@ public final class CatchUpBudget {
             serve(peer);
         }
 
-        /** The message has arrived, or will not be sent: also before the room was granted, and more than once. */
+        /** Releases the reservation: the message has arrived, or will not be sent. May be called before the grant, and more than once. */
         void giveBack() {
             synchronized (peer) {
                 peer.waiting.remove(this);
@@ -69,7 +69,7 @@ public final class CatchUpBudget {
     private final MemoryBudget cached;
     private final Map<BrokerId, Peer> peers = new ConcurrentHashMap<>();
 
-    /** Of so many bytes for each broker. */
+    /** Creates a budget of {@code size} bytes for each peer. */
     public CatchUpBudget(int size) {
         this(size, shareOf(Runtime.getRuntime().maxMemory()));
     }
@@ -79,24 +79,24 @@ public final class CatchUpBudget {
         return Math.min(heapBytes / 4, Math.max(4 << 20, (heapBytes - (64 << 20)) / 3));
     }
 
-    /** @param mostCached bytes that the {@link TailCache}s of all groups may take together, and as many for entries that wait for their commit */
+    /** @param mostCached the limit in bytes for the {@link TailCache}s of all groups; uncommitted entries have a limit of the same size */
     CatchUpBudget(int size, long mostCached) {
         this.size = size;
         this.inFlight = MemoryAccount.HEAP.separate("uncommitted", mostCached);
         this.cached = MemoryAccount.HEAP.pooled("follower-cache", mostCached);
     }
 
-    /** A {@link TailCache} has grown by so many bytes, or shrunk when they are negative. */
+    /** Counts the growth of a {@link TailCache}; negative when the cache shrinks. */
     void cached(long bytes) {
         cached.add(bytes);
     }
 
-    /** So many more bytes wait for their commit, or fewer when they are negative. */
+    /** Counts the growth of the uncommitted bytes; negative when they shrink. */
     void inFlight(long bytes) {
         inFlight.add(bytes);
     }
 
-    /** Whether each {@link ByteBudget} has to be small, because too much of all groups waits for its commit. */
+    /** Whether all groups together have too many uncommitted bytes. Each {@link ByteBudget} then lowers its limit. */
     boolean hasTooMuchInFlight() {
         return inFlight.available() < 0;
     }
@@ -107,9 +107,9 @@ public final class CatchUpBudget {
     }
 
     /**
-     * Asks for room.
+     * Requests a reservation for one message.
      *
-     * @param onGranted is run once there is room, by whoever made it; it must be short
+     * @param onGranted runs on the thread that grants the reservation, and must be short
      */
     Share ask(BrokerId to, int bytes, Consumer<Share> onGranted) {
         Peer peer = peers.computeIfAbsent(to, _ -> new Peer());
@@ -134,7 +134,7 @@ public final class CatchUpBudget {
         served.forEach(share -> share.onGranted.accept(share));
     }
 
-    /** A message that is larger than all there is goes alone. */
+    /** A message that is larger than the whole budget is sent alone. */
     private boolean hasRoom(Peer peer, int bytes) {
         return peer.taken == 0 || peer.taken + bytes <= size;
     }

@@ -7,9 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose election a replica waits for before it holds one itself. Two at a time spoil each other's votes, and each vote costs all voters a
- * write to the disk: where thousands of groups elect at once, or a disk is slow, none would come to an end. The time grows with each
- * election that came to nothing.
+ * Makes a replica wait for another replica's election before starting its own. Concurrent elections split the votes, and each vote costs every voter
+ * a disk write. With thousands of groups or a slow disk, no election would finish. The wait grows with each failed election.
  *
  * <p>For the group's thread.
  */
@@ -22,12 +21,12 @@ final class ElectionBackoff {
     private int inVain;
     private boolean gaveWay;
 
-    /** Waits at first for so long. */
+    /** @param first the initial wait */
     ElectionBackoff(Supplier<Duration> first) {
         this.first = first;
     }
 
-    /** Another replica has this one's vote, or is the one to lead. */
+    /** Waits for a replica that has this replica's vote, or that was named as leader. */
     void await(BrokerId holder, long now) {
         organizer = holder;
         until = now + (first.get().toNanos() << Math.min(inVain, MOST_DOUBLINGS));
@@ -35,8 +34,8 @@ final class ElectionBackoff {
     }
 
     /**
-     * Another replica asks whether it would be elected; says whether to let it go first. That is done once until there is a leader: its election may be
-     * in vain where this one's is not.
+     * Returns whether to yield to another replica's pre-vote. This replica yields only once until there is a leader, because the other replica's
+     * election may fail where this replica's would succeed.
      */
     boolean giveWay(BrokerId asking, long now) {
         if (gaveWay) {
@@ -48,19 +47,19 @@ final class ElectionBackoff {
         return true;
     }
 
-    /** For how many nanoseconds more. */
+    /** The remaining wait in nanoseconds. */
     long left(long now) {
         return organizer == null ? 0 : Math.max(0, until - now);
     }
 
-    /** Who is out of reach is not waited for. */
+    /** Ends the wait if the organiser is unreachable. */
     void onlyFor(Predicate<BrokerId> inReach) {
         if (organizer != null && !inReach.test(organizer)) {
             organizer = null;
         }
     }
 
-    /** There is a leader. */
+    /** Resets the backoff. */
     void end() {
         organizer = null;
         inVain = 0;

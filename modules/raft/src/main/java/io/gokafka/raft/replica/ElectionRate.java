@@ -1,13 +1,13 @@
 package io.gokafka.raft.replica;
 
 /**
- * Tells whether many groups of a broker elect at the same time: after partitions were created, or after a broker has died. Answers then come late
- * because the brokers are busy. To ask again at the usual times would make them busier.
+ * Detects that many groups of a broker elect at once, as after partitions were created or a broker has died. The brokers are then busy and answer
+ * late. Retries at the usual times would add to the load.
  *
  * <p><b>Threading.</b> Safe for use by several threads. Times are those of {@link Timers#nanos}.
  */
 public final class ElectionRate {
-    /** So many events within a second are many. */
+    /** The rate is high from this many events within a second. */
     public static final int MANY = 64;
 
     private static final long SECOND_NANOS = 1_000_000_000;
@@ -16,13 +16,13 @@ public final class ElectionRate {
     private int events;
     private volatile long highUntil;
 
-    /** A rate that is low. */
+    /** Starts with a low rate. */
     public ElectionRate(long now) {
         countedSince = now;
         highUntil = now;
     }
 
-    /** A group was opened, has lost its leader, or has stored a vote. */
+    /** Counts an event: a group was opened, has lost its leader, or has stored a vote. */
     public synchronized void count(long now) {
         if (now - countedSince > SECOND_NANOS) {
             countedSince = now;
@@ -33,7 +33,7 @@ public final class ElectionRate {
         }
     }
 
-    /** Whether there were many events within a second, and that was less than a second ago. */
+    /** Whether {@link #MANY} events were counted within one second, less than a second ago. */
     public boolean isHigh(long now) {
         return highUntil - now > 0;
     }

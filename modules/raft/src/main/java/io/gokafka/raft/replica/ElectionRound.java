@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One round of questions to the voters, and what they have answered. For the group's thread.
+ * One round of vote requests, and the responses. For the group's thread.
  *
- * @param kind what is asked
+ * @param kind the kind of vote
  * @param term the term that is to begin
  * @param wished the voter that the leader has chosen as its successor; empty unless a leader hands over
  * @param asked the voters that were asked
- * @param responses their answers so far, and the organiser's own
- * @param times how often those who are silent were asked
+ * @param responses the responses so far, including the organiser's own
+ * @param times how often the requests were sent
  */
 record ElectionRound(
         Kind kind,
@@ -28,7 +28,7 @@ record ElectionRound(
         Set<BrokerId> asked,
         Map<BrokerId, RaftMessage.VoteResponse> responses,
         AtomicInteger times) {
-    /** So often a voter that does not answer is asked before the round is given up. */
+    /** A silent voter is asked this many times before the round is given up. */
     private static final int MOST_ASKED = 4;
 
     boolean complete() {
@@ -63,7 +63,7 @@ record ElectionRound(
         return answers(responses);
     }
 
-    /** What the rules of elections look at. */
+    /** Converts responses to the input of {@link VoteRules}. */
     static Map<BrokerId, VoteRules.Answer> answers(Map<BrokerId, RaftMessage.VoteResponse> responses) {
         Map<BrokerId, VoteRules.Answer> answers = new HashMap<>();
         responses.forEach((voter, b) -> answers.put(voter, new VoteRules.Answer(b.verdict(), b.end(), b.voters())));

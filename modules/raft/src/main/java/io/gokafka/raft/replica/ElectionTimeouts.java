@@ -8,7 +8,7 @@ import java.time.Duration;
  * <p>For the group's thread.
  */
 final class ElectionTimeouts {
-    /** How many times as long the waits are at a high rate. */
+    /** The factor for all waits while the election rate is high. */
     static final int STRETCH = 4;
 
     private static final long GRACE_NANOS = 20_000_000;
@@ -26,28 +26,28 @@ final class ElectionTimeouts {
         this.openedAt = context.now();
     }
 
-    /** For the answers of a round. */
+    /** The wait for the responses of a round. */
     Duration answers() {
         return stretched(context.settings().voteTimeout().toNanos());
     }
 
-    /** For the election of another replica. */
+    /** The wait for another replica's election. */
     Duration otherElection() {
         return answers().multipliedBy(2);
     }
 
-    /** For the remaining answers, once a majority has answered. They may name a better leader. */
+    /** The wait for the remaining responses after a majority has answered. A late response may name a better leader. */
     Duration grace() {
         return stretched(GRACE_NANOS);
     }
 
-    /** For a voter to notice that the leader is gone. */
+    /** The wait for a voter to notice that the leader is gone. */
     Duration soon() {
         return stretched(SOON_NANOS);
     }
 
     /**
-     * Until a replica without a leader looks again whether to hold an election.
+     * The wait before a replica without a leader checks again whether to start an election.
      *
      * @param rank 0 for the most preferred voter in reach
      * @param backoffNanos how long another replica's election is still waited for
@@ -56,7 +56,7 @@ final class ElectionTimeouts {
         return stretched(RETRY_NANOS + rank * RANK_NANOS).plusNanos(Math.min(backoffNanos, LOOK_AGAIN_NANOS));
     }
 
-    /** How long a new group still waits for all of its voters; not positive afterwards. A broker that is down is not waited for longer at a high rate. */
+    /** How much longer a new group waits for all its voters; not positive afterwards. A high rate does not extend the wait for a dead broker. */
     Duration leftForAllVoters() {
         boolean allAreInReach = context.peers().reachableVoters().size()
                 == context.logState().voters().size();
@@ -64,7 +64,7 @@ final class ElectionTimeouts {
         return whole.minusNanos(context.now() - openedAt);
     }
 
-    /** Until a new group looks again whether it still waits for its voters: one of them may go down meanwhile. */
+    /** The wait before a new group checks its voters again, because a voter may go down meanwhile. */
     Duration nextLookAtVoters() {
         return Duration.ofNanos(Math.min(leftForAllVoters().toNanos(), FIRST_VOTE_NANOS));
     }

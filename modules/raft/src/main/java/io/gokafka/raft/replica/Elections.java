@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's part in elections: it answers, and it organises when its turn has come (see {@link VoteRules}). Repeats as long
- * as there is no leader and a majority is in reach. For the group's thread.
+ * A replica's part in elections: answers vote requests, and organises elections (see {@link VoteRules}). Elections repeat while there is no leader
+ * and a majority is reachable. For the group's thread.
  */
 final class Elections {
     private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
@@ -34,7 +34,7 @@ final class Elections {
     private volatile @Nullable ElectionRound round;
 
     private long highestTerm;
-    /** The term in which another organiser may name this replica; kept in no store: once a term, and in the life that voted. */
+    /** The term in which an organiser may name this replica as leader. Not stored, so it works once a term, and never after a restart. */
     private long mayBeNamedIn;
 
     Elections(GroupContext context, RoleChanges roles) {
@@ -50,7 +50,7 @@ final class Elections {
         return search;
     }
 
-    /** Asks around, and holds an election if that would succeed. */
+    /** Starts a pre-vote, which an election follows if the election can succeed. */
     void organize() {
         if (round == null
                 && !roles.leads()
@@ -60,13 +60,13 @@ final class Elections {
         }
     }
 
-    /** The leader begins a new term, for itself or another. */
+    /** The leader starts an election for the next term, in favour of itself or of a successor. */
     void succeed(BrokerId wished) {
         round = null;
         begin(Kind.VOTE, context.termState().term() + 1, Optional.of(wished));
     }
 
-    /** A leader was found, or the majority lost. */
+    /** Stops electing: a leader was found, or the majority was lost. */
     void cancel() {
         round = null;
         backoff.end();
@@ -82,7 +82,7 @@ final class Elections {
         RaftMessage.VoteResponse own = answer(context.self(), kind, term);
         begun.responses().put(context.self(), own);
         if (kind != Kind.PRE_VOTE && own.verdict() != Verdict.GRANTED) {
-            // The own vote is what keeps an organiser from holding two elections in one term.
+            // The organiser's own vote keeps it from holding two elections in one term.
             giveUp();
             return;
         }
@@ -90,7 +90,7 @@ final class Elections {
         conclude(begun, false);
     }
 
-    /** Asks those who have not answered. */
+    /** Sends the vote request to the voters that have not answered. */
     private void ask(ElectionRound asking) {
         asking.times().incrementAndGet();
         for (BrokerId voter : asking.asked()) {
@@ -101,14 +101,14 @@ final class Elections {
         concludeAfter(timeouts.answers(), asking);
     }
 
-    @SuppressWarnings("ReferenceEquality") // whether it is still the round
+    @SuppressWarnings("ReferenceEquality") // identity: whether the round is still the current one
     private void concludeAfter(Duration delay, ElectionRound ending) {
         context.afterIf(delay, () -> round == ending, () -> conclude(ending, true));
     }
 
     /**
-     * Asks replicas that have come into reach for the leader. In a new group only the first voter needs to hear of this replica: it organises the
-     * election, or names the leader.
+     * Asks replicas that have become reachable who leads. In a new group only the first voter is asked, because that voter organises the election or
+     * names the leader.
      */
     void greet(List<BrokerId> joined) {
         boolean isNew = mayBeOpening() && context.mayElect();
@@ -119,7 +119,7 @@ final class Elections {
         }
     }
 
-    /** A replica that opened the group just now missed the question, or was waited for. */
+    /** A replica has just opened the group. Repeats the vote request that the replica missed, or starts the election that waited for it. */
     void opened(BrokerId replica) {
         ElectionRound now = round;
         if (now == null
@@ -149,14 +149,14 @@ final class Elections {
             letGoFirst(from);
         }
         if (response.verdict() == Verdict.LED && !roles.leads()) {
-            // Another misses the leader: perhaps it has resigned, and only this replica did not hear it.
+            // The organiser sees no leader. Perhaps the leader has resigned, and only this replica missed that.
             roles.liveLeader()
                     .ifPresent(
                             leader -> context.transport().send(leader, new RaftMessage.LeaderQuery(response.term())));
         }
     }
 
-    /** Of two that ask around at the same time the more preferred one goes on. */
+    /** When two replicas hold pre-votes at the same time, the more preferred replica goes on. */
     private void letGoFirst(BrokerId asking) {
         List<BrokerId> inReach = context.peers().reachableVoters();
         int rank = inReach.indexOf(asking);
@@ -171,7 +171,7 @@ final class Elections {
         }
     }
 
-    /** The answer to an organiser; a vote is stored. */
+    /** Answers an organiser's request. A granted vote is stored first; a pre-vote is not stored. */
     RaftMessage.VoteResponse answer(BrokerId organizer, Kind kind, long term) {
         TermState termState = context.termState();
         VoteRules.Voter self = new VoteRules.Voter(
@@ -184,7 +184,7 @@ final class Elections {
                 kind == Kind.FIRST_VOTE && !context.options().spec().mayBeNew().getAsBoolean();
         Verdict verdict = lost ? Verdict.BLANK : VoteRules.answer(self, kind, term, organizer);
         if (verdict == Verdict.GRANTED && kind != Kind.PRE_VOTE) {
-            context.syncNow(); // what is reported must not be forgotten
+            context.syncNow(); // the reported log end must survive a crash
             roles.voteGiven(organizer);
             termState.vote(term, organizer);
             mayBeNamedIn = term;
@@ -217,8 +217,8 @@ final class Elections {
         }
     }
 
-    /** Ends a round if it can be, or must be; else waits for the other answers. */
-    @SuppressWarnings("ReferenceEquality") // whether it is still the round, not whether it is an equal one
+    /** Ends a round that is decided or overdue. Otherwise the round waits for more responses. */
+    @SuppressWarnings("ReferenceEquality") // identity: whether the round is still the current one
     private void conclude(ElectionRound ending, boolean overdue) {
         if (round != ending) {
             return;
@@ -237,7 +237,7 @@ final class Elections {
         if (leader.isPresent()) {
             round = null;
             search.askLeader(leader.get());
-            context.after(timeouts.soon(), this::organize); // when the view there still shows a leader that is gone
+            context.after(timeouts.soon(), this::organize); // the voter may not know yet that the leader is gone
         } else if (next.filter(k -> k == Kind.FIRST_VOTE && !allVotersAnswered(probe))
                         .isPresent()
                 && isYoung()) {
@@ -255,7 +255,7 @@ final class Elections {
         }
     }
 
-    /** A silent voter of a new group has most likely not opened it yet. It says when it has, and is asked again then. */
+    /** A silent voter of a new group has most likely not opened the group yet. The voter reports its opening, and is asked again then. */
     private void giveUpUnlessOpening(ElectionRound probe) {
         boolean allWereAsked =
                 probe.asked().size() == context.logState().voters().size() - 1;
@@ -280,8 +280,8 @@ final class Elections {
 
     private void concludeVote(ElectionRound vote, boolean overdue) {
         if (context.termState().term() != vote.term()) {
-            // Meanwhile this replica voted in a later term, with the log that it had then: it must not lead the earlier
-            // one.
+            // This replica has voted in a later term since, with the log it had then. It must not lead the earlier
+            // term.
             giveUp();
             return;
         }
@@ -301,7 +301,7 @@ final class Elections {
         }
     }
 
-    /** No answer that is still to come can name a better leader: all logs are empty, and this one is the preferred voter. */
+    /** Whether no outstanding response can name a better leader: all logs are empty, and {@code leader} is the preferred voter. */
     private boolean isBestOfNewGroup(ElectionRound vote, BrokerId leader) {
         return vote.kind() == Kind.FIRST_VOTE
                 && leader.equals(context.logState().voters().getFirst());
@@ -324,8 +324,8 @@ final class Elections {
     }
 
     /**
-     * The organiser that has this replica's vote names it as leader. A message that comes twice must not make it lead the
-     * term twice: it would have two first entries.
+     * The organiser that has this replica's vote names this replica as leader. A duplicate message must not start the term twice, because the term
+     * would get two first entries.
      */
     void onElected(BrokerId from, RaftMessage.Elected elected) {
         TermState termState = context.termState();
@@ -338,7 +338,7 @@ final class Elections {
         }
     }
 
-    /** Looks again after a while whether there is a leader; the less preferred a replica, the later. */
+    /** Schedules the next check for a leader. A less preferred replica checks later. */
     void retryLater() {
         if (nextTry.isSet()) {
             return;
@@ -366,7 +366,7 @@ final class Elections {
         }
     }
 
-    /** A new group waits for all of its voters anyway, and the first of them organises the election once it is there. */
+    /** A new group waits for all its voters anyway, so the other voters leave the election to the first voter. */
     private boolean awaitsFirstVoter() {
         return mayBeOpening() && context.peers().reachableVoters().indexOf(context.self()) > 0;
     }

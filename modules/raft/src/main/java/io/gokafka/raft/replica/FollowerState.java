@@ -11,10 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A replica while it follows a leader: compares every message with its log, appends what is new, has it all made durable
- * together, and then answers once. For the group's thread.
- */
+/** The follower role: checks each message against the log, appends new entries, syncs them together, and answers once. For the group's thread. */
 final class FollowerState {
     private static final System.Logger LOG = System.getLogger(FollowerState.class.getName());
 
@@ -25,9 +22,8 @@ final class FollowerState {
     private long verified;
     private long seq;
     /**
-     * What a blank replica must have, durable, to count again: the commit index that the leader first told it of. All that it may have
-     * helped to commit before was committed by then. A goal that moved with the leader would keep a slow replica blank for as long as
-     * there is load.
+     * The index that a blank replica must have durable to count again: the first commit index that the leader sent. Every entry that the replica may
+     * have helped to commit was committed by then. A goal that moved with the leader would keep a slow replica blank under load.
      */
     private long recoveryGoal;
 
@@ -61,7 +57,7 @@ final class FollowerState {
         }
         NewEntries received = fresh.get();
         received.skipWhile(this::has);
-        boolean taken = hasRoomFor(received); // else to be sent again: as if this replica were slow
+        boolean taken = hasRoomFor(received); // without space, the leader resends as to a slow replica
         boolean nothingNew = !taken || !appendNew(received);
         verified = Math.max(verified, taken ? append.prevIndex() + append.count() : received.firstIndex() - 1);
         seq = Math.max(seq, append.seq());
@@ -74,7 +70,7 @@ final class FollowerState {
         context.transport().send(leader, new RaftMessage.AppendNack(term, append.seq(), tryAt));
     }
 
-    /** The batches, all of them whole and undamaged, or none. */
+    /** Parses the batches; returns none when any batch is incomplete or damaged. */
     private static List<RecordBatch> parse(ByteBuffer payload) {
         List<RecordBatch> batches = new ArrayList<>();
         try {
@@ -91,13 +87,13 @@ final class FollowerState {
         return batches;
     }
 
-    /** The group's own entries are few, and without them no leader gets anywhere. */
+    /** Raft's own entries are always accepted: they are few, and no leader makes progress without them. */
     private boolean hasRoomFor(NewEntries received) {
         int bytes = received.recordBytes();
         return bytes == 0 || context.options().listener().hasRoomFor(bytes);
     }
 
-    /** Says whether something was new. */
+    /** Returns whether any entry was appended. */
     private boolean appendNew(NewEntries received) {
         if (received.isEmpty()) {
             return false;
@@ -111,17 +107,17 @@ final class FollowerState {
         return true;
     }
 
-    /** Same index and same term is the same entry (Raft, section 5.3, log matching). */
+    /** Entries with the same index and term are the same entry (Raft, section 5.3, log matching). */
     private boolean has(long index, long ofTerm) {
         return index <= logState.lastIndex() && logState.termAt(index) == ofTerm;
     }
 
-    /** The log was replaced by the beginning of the leader's. */
+    /** A snapshot was installed, and the log was reset to the start of the leader's log. */
     void installed() {
         verified = logState.lastIndex();
     }
 
-    /** Has durable what was appended, and answers if there is something to say. */
+    /** Requests a sync of the appended entries, and acknowledges when there is progress or an answer is due. */
     void flush() {
         if (logState.durable() < logState.lastIndex()) {
             context.syncer().request(logState.lastIndex());

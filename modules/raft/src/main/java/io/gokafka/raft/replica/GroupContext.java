@@ -12,19 +12,19 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * What all parts of a replica work with: who it is, what it stores, the network, the clock. For the group's thread.
+ * The state and services that all parts of a replica share. For the group's thread.
  *
- * @param options what the replica was given
+ * @param options the replica's configuration
  * @param mailbox the group's thread
- * @param transport the way to the other replicas
- * @param logState what is known of the log
+ * @param transport sends to the other replicas
+ * @param logState the log's bounds, commit index and voters
  * @param termState term, vote and leader
- * @param peers the other replicas, as far as they can be reached
+ * @param peers the reachable replicas
  * @param proposals what producers wait for
  * @param syncer makes the log durable
  * @param snapshots the stored snapshot
- * @param ticker looks after what is under way
- * @param publish is run when what others see has changed, before anyone is told
+ * @param ticker drives retries and timeouts
+ * @param publish publishes the replica's state to other threads; runs before listeners are told
  */
 record GroupContext(
         ReplicaOptions options,
@@ -39,9 +39,9 @@ record GroupContext(
         Ticker ticker,
         Runnable publish) {
     /**
-     * Reads what the replica has stored.
+     * Loads the replica's stored state.
      *
-     * @param tick goes on with what is under way; says whether there is something
+     * @param tick drives retries and timeouts; returns whether work is still pending
      */
     static GroupContext open(
             ReplicaOptions options, Mailbox mailbox, GroupTransport transport, BooleanSupplier tick, Runnable publish) {
@@ -99,13 +99,13 @@ record GroupContext(
         options.electionRate().count(now());
     }
 
-    /** Runs something later on the group's thread. */
+    /** Runs a task on the group's thread after a delay. */
     void after(Duration delay, Runnable task) {
         options.timers().after(delay, () -> mailbox.post(task));
     }
 
     /**
-     * The same, but the group is not woken for a task that is not wanted any more.
+     * Like {@link #after}, but does not wake the group for a task that is no longer wanted.
      *
      * @param isWanted is asked on the timer's thread, so the task has to check once more
      */
@@ -118,9 +118,9 @@ record GroupContext(
     }
 
     /**
-     * Does something that blocks beside the group's thread, and goes on there with its result.
+     * Runs blocking work on another thread, and passes the result to {@code next} on the group's thread.
      *
-     * @param counts whether a failure is the replica's, when it is back on the group's thread
+     * @param counts whether a failure of the work fails the replica; asked on the group's thread
      */
     <T> void async(Supplier<T> work, Consumer<T> next, BooleanSupplier counts) {
         options.reads().execute(() -> {
@@ -146,7 +146,7 @@ record GroupContext(
         }
     }
 
-    /** Moves the commit index and tells the broker; says whether it moved. */
+    /** Advances the commit index and tells the listener. Returns whether the index moved. */
     boolean commitTo(long index) {
         boolean moved = logState.commitTo(index);
         if (moved) {
@@ -160,14 +160,14 @@ record GroupContext(
         return logState.voters().contains(self());
     }
 
-    /** Whether it may organise elections and help to begin a group: not when it has lost what it knew. */
+    /** Whether this replica may organise elections. Not when it is no voter, is left behind, or is blank in a group that cannot be new. */
     boolean mayElect() {
         return isVoter() && !isLeftBehind() && (options.spec().mayBeNew().getAsBoolean() || !termState.blank());
     }
 
     /**
-     * Whether another replica was made to lead alone since, as the broker knows or this replica heard: those who have nothing of it must not elect a
-     * leader beside it.
+     * Whether an unclean election happened after the log's last term, according to the broker or to this replica's term. Replicas without an entry of
+     * that election's leader must not elect a second leader.
      */
     boolean isLeftBehind() {
         long heardOf = Math.max(termState.term(), options.spec().lastTerm().getAsLong());

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupLoop implements Executor {
     static final Duration LONGEST_ROUND = Duration.ofMillis(10);
 
-    /** A round also runs so many tasks that arrive after its start, because a request's partitions arrive one by one. */
+    /** A round also runs up to this many tasks that arrive after its start, because a request's partitions arrive one by one. */
     static final int LATE_TASKS = 64;
 
     private static final System.Logger LOG = System.getLogger(GroupLoop.class.getName());
@@ -100,7 +100,7 @@ public final class GroupLoop implements Executor {
         return running;
     }
 
-    /** A round's time counts from here, because more threads do not help a round that waits for a processor. Returns the waiting tasks. */
+    /** Starts the round's clock, and returns the waiting tasks' count. Not earlier: more threads do not help a round that waits for a CPU. */
     private synchronized int start() {
         hasStarted = true;
         startedAt = timers.nanos();

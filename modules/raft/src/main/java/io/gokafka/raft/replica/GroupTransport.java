@@ -3,7 +3,7 @@ package io.gokafka.raft.replica;
 import io.gokafka.api.BrokerId;
 import io.gokafka.raft.message.RaftMessage;
 
-/** The way to the other replicas of a group; messages may get lost, and arrive in order if they arrive. */
+/** Sends messages to the other replicas of a group. Messages may be lost, but are never reordered. */
 public interface GroupTransport {
     /** Sends a message with a payload, which is not copied and must not be changed any more. */
     void send(BrokerId to, RaftMessage message, byte[] payload, int offset, int length);
@@ -16,9 +16,9 @@ public interface GroupTransport {
     /** All brokers that can be reached, whether they have a replica of the group or not. */
     java.util.Collection<BrokerId> reachable();
 
-    /** Which brokers the group's view shows, besides those that lead or vote. */
+    /** Sets the replicas that the group's view shows: the voters, and other replicas such as learners. */
     void replicas(java.util.List<BrokerId> replicas);
 
-    /** Who leads, for the judgement of views. */
+    /** Sets the known leader, for the decision whether a view change calls for an election. */
     void leaderIs(java.util.Optional<BrokerId> leader);
 }

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Which voters have confirmed to a leader that they follow nobody else. For the group's thread. */
+/** Tracks which voters have confirmed that they still follow this leader, in one term. For the group's thread. */
 final class LeaderConfirmation {
     private final GroupContext context;
     private final Replicator replicator;
@@ -16,7 +16,7 @@ final class LeaderConfirmation {
     /**
      * For one term.
      *
-     * @param others the other replicas, as they come and go
+     * @param others a live view of the other replicas
      */
     LeaderConfirmation(GroupContext context, Replicator replicator, Collection<Progress> others) {
         this.context = context;
@@ -24,15 +24,15 @@ final class LeaderConfirmation {
         this.others = others;
     }
 
-    /** Whether a majority, the leader included, has answered a message or a later one. */
+    /** Whether a majority, including the leader, has answered message {@code seq} or a later message. */
     boolean isSince(long seq) {
         return Quorum.isMajority(context.logState().voters(), answered(seq));
     }
 
     /**
-     * Whether no later leader can have been elected before a blank replica came, and committed with its help what it has forgotten. The
-     * first later one needs the votes of a majority of these voters; as long as one of every majority still follows this leader, or is it,
-     * there is none.
+     * Whether no later leader can have been elected before a blank replica joined. Such a leader could have committed entries with the replica's
+     * help, which the replica has forgotten. The first later leader needs a majority of these voters. So there is none while every majority includes
+     * this leader, or a voter that still follows this leader.
      */
     boolean isEnoughFor(Progress blank) {
         return Quorum.isBlocking(context.logState().voters(), answered(blank.joinedSeq()));
@@ -48,7 +48,7 @@ final class LeaderConfirmation {
         return replica.voting() && replica.ackedSeq() >= seq;
     }
 
-    /** Has the others confirm because of a blank replica, unless they were asked since it came. */
+    /** Asks the voters to confirm the leadership for a blank replica, unless they were asked since that replica joined. */
     void askOnce(Progress blank, long commit) {
         if (blank.joinedSeq() > lastAsked) {
             ask(commit);
@@ -56,8 +56,8 @@ final class LeaderConfirmation {
     }
 
     /**
-     * Asks the voters that have not confirmed since a blank replica came; says whether there are any. The blank one is not asked: it would
-     * answer at once, and its answer would have it asked again.
+     * Asks the voters that have not confirmed since a blank replica joined, and returns whether there are any. The blank replica is not asked: its
+     * immediate answer would trigger the next request.
      */
     boolean ask(long commit) {
         long since = latestUnconfirmed();
@@ -73,7 +73,7 @@ final class LeaderConfirmation {
         return !silent.isEmpty();
     }
 
-    /** The first message to the blank replica that came last and is not confirmed; 0 when there is none. */
+    /** The highest {@link Progress#joinedSeq} among the blank replicas that lack a confirmation; 0 when there is none. */
     private long latestUnconfirmed() {
         long since = 0;
         for (Progress replica : others) {

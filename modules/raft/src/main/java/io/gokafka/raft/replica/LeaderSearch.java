@@ -4,7 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.raft.message.RaftMessage;
 import java.time.Duration;
 
-/** Asks others for a leader that the group may have already. For the group's thread. */
+/** Asks other brokers whether the group has a leader already. For the group's thread. */
 final class LeaderSearch {
     private static final Duration ASK_AROUND = Duration.ofSeconds(5);
 
@@ -18,7 +18,7 @@ final class LeaderSearch {
         this.nextAskAround = new Alarm(context);
     }
 
-    /** Asks a replica that is said to lead for the log. */
+    /** Sends a leader query to a replica that may lead, unless this replica knows a reachable leader. */
     void askLeader(BrokerId leader) {
         if (roles.liveLeader().isEmpty() && !leader.equals(context.self())) {
             context.transport()
@@ -29,8 +29,8 @@ final class LeaderSearch {
     }
 
     /**
-     * Who misses a leader for long asks brokers that its log knows nothing of: the group may have been moved to them while this replica was away, and
-     * nobody there remembers it.
+     * After a long time without a leader, asks all reachable brokers, also those that the log does not name. The group may have moved to those
+     * brokers while this replica was away, and they do not know this replica.
      */
     void askAroundLater() {
         nextAskAround.set(ASK_AROUND, this::askAround);
@@ -43,12 +43,10 @@ final class LeaderSearch {
         }
     }
 
-    /** Asks all replicas in reach. */
     void askEveryone() {
         context.peers().others().forEach(this::askLeader);
     }
 
-    /** Stops asking around. */
     void cancel() {
         nextAskAround.cancel();
     }

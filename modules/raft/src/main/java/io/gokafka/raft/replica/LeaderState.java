@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** A replica while it leads a term: appends what is proposed, has it replicated, and decides what is committed. */
+/** The leader role for one term: appends proposals, replicates them, and advances the commit index. */
 final class LeaderState {
     private record Barrier(long seq, long deadline, CompletableFuture<Long> done) {}
 
@@ -67,19 +67,19 @@ final class LeaderState {
         return others.get(progress.replica()) == progress;
     }
 
-    /** Up to where each other replica has the log. For any thread. */
+    /** The match index of each other replica. For any thread. */
     Map<BrokerId, Long> matches() {
         Map<BrokerId, Long> matches = new HashMap<>();
         others.forEach((id, progress) -> matches.put(id, progress.match()));
         return matches;
     }
 
-    /** A replica has come into reach, perhaps for another time. */
+    /** A replica has become reachable, perhaps again. Its progress starts anew. */
     void joined(BrokerId replica) {
         join(replica, logState.lastIndex() + 1);
     }
 
-    /** A replica is in reach as the term begins: it is likely to have all but the first entry, and is sent that with the first question. */
+    /** Adds a replica that is reachable as the term begins. It probably lacks only the term's first entry, which the first probe carries. */
     void present(BrokerId replica) {
         join(replica, termStart);
     }
@@ -94,7 +94,7 @@ final class LeaderState {
         end(others.remove(replica));
     }
 
-    /** A replica that is no voter is gone for good, or asks when it is there again. */
+    /** Stops replicating to a non-voter. The replica is gone for good, or asks for the log when it returns. */
     void letGo(BrokerId replica) {
         context.peers().exclude(replica);
         left(replica);
@@ -120,7 +120,7 @@ final class LeaderState {
         }
     }
 
-    /** A replica asks for the log, because it was opened or misses its leader. */
+    /** A replica asks for the log, because it was just opened or sees no leader. */
     void asked(BrokerId replica) {
         Progress progress = others.get(replica);
         if (progress != null && progress.mode() == Progress.Mode.STREAM) {
@@ -136,21 +136,21 @@ final class LeaderState {
         }
     }
 
-    /** What followers may take for committed: nothing before the term's first entry is (Raft, section 5.4.2). */
+    /** The commit index for followers: 0 until the term's first entry is committed (Raft, section 5.4.2). */
     long commitToShow() {
         return termCommitted() ? logState.commit() : 0;
     }
 
     /**
-     * As {@link #commitToShow()}, but a replica that may be blank is told only when enough of the others have confirmed, since that one
-     * joined, that nobody else leads: what it is told is what it must have to count again.
+     * Like {@link #commitToShow()}, but 0 for a replica that may be blank, until enough voters have confirmed this leadership since the replica
+     * joined. The first commit index that a blank replica gets is the index that it must reach to count again.
      */
     long commitToShow(Progress to) {
         long commit = commitToShow();
         return commit == 0 || to.voting() || confirmation.isEnoughFor(to) ? commit : 0;
     }
 
-    /** Appends what has been proposed, and sends what can be sent. */
+    /** Appends the queued proposals if {@code takeNew}, sends entries, requests a sync, and advances the commit index. */
     void flush(boolean takeNew) {
         if (takeNew && proposals.hasQueued()) {
             appendQueued();
@@ -158,7 +158,7 @@ final class LeaderState {
         if (takeNew) {
             spares.feedNeeded();
         } else {
-            others.values().forEach(this::feed); // a successor needs all
+            others.values().forEach(this::feed); // a successor needs the whole log
         }
         if (logState.durable() < logState.lastIndex()) {
             context.syncer().request(logState.lastIndex());
@@ -174,7 +174,7 @@ final class LeaderState {
             try {
                 append(taken.stream().map(Proposals.Pending::batch).toList());
             } catch (RuntimeException | Error fault) {
-                // Nobody else would answer them: they are not queued any more, and not known as appended.
+                // Nobody else would fail these proposals: they are neither queued nor recorded as appended.
                 taken.forEach(p -> p.fail(new ConsensusException.Indeterminate("the append failed: " + fault)));
                 throw fault;
             }
@@ -217,12 +217,11 @@ final class LeaderState {
             return;
         }
         if (nack.tryAt() > logState.lastIndex()) {
-            // It has as committed what no log has that this one was elected with: the claim of another term there tells
-            // it.
+            // The follower has committed entries beyond this leader's log. A wrong term there shows it the divergence.
             context.transport()
                     .send(from, new RaftMessage.AppendEntries(term, nack.seq(), nack.tryAt(), 0, 0, 0, false));
         } else if (nack.tryAt() < progress.match()) {
-            joined(from); // it was opened anew, and has lost what it had acknowledged
+            joined(from); // the replica was reopened, and has lost acknowledged entries
         } else {
             progress.heard(nack.seq(), context.now());
             progress.probeFrom(nack.tryAt() + 1);
@@ -262,8 +261,8 @@ final class LeaderState {
     }
 
     /**
-     * ReadIndex (Raft, section 6.4): a round of messages proves that no one else leads yet. A replica that remembers nothing
-     * proves nothing: it may have helped to elect another one.
+     * ReadIndex (Raft, section 6.4): a round of messages proves that no other replica leads yet. A blank replica's answer proves nothing, because
+     * that replica may have helped to elect another leader.
      */
     void readBarrier(CompletableFuture<Long> done) {
         long seq = replicator.nextSeq();
@@ -286,7 +285,7 @@ final class LeaderState {
         });
     }
 
-    /** Repeats what seems lost; says whether it has to look again. */
+    /** Resends messages that seem lost. Returns whether another tick is needed. */
     boolean tick() {
         boolean busy = false;
         for (Progress progress : others.values()) {
@@ -320,7 +319,7 @@ final class LeaderState {
         others.values().forEach(p -> replicator.ask(p, seq, commitToShow(p)));
     }
 
-    /** Leads no more. */
+    /** Ends the leadership, and fails the waiting read barriers. */
     void end(ConsensusException why) {
         barriers.forEach(b -> b.done().completeExceptionally(why));
         barriers.clear();

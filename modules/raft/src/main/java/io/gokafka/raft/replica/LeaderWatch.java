@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What is looked after from time to time in groups where nothing happens. For the group's thread. */
+/** Periodic checks that idle groups need too: for a silent leader, and for the preferred leader. For the group's thread. */
 final class LeaderWatch {
     private final GroupContext context;
     private final RoleChanges roles;
@@ -22,12 +22,12 @@ final class LeaderWatch {
         heard();
     }
 
-    /** The leader has said something. */
+    /** A message of the leader has arrived. */
     void heard() {
         heardOfLeaderAt = context.now();
     }
 
-    /** A leader that was silent for long is asked whether it still leads; after a while without an answer it is forgotten. */
+    /** Asks a leader that was silent for {@code silence} whether it still leads. After three times that time, the leader is forgotten. */
     void checkLeader(Duration silence) {
         long silent = context.now() - heardOfLeaderAt;
         Optional<BrokerId> leader = context.termState().leader();
@@ -44,7 +44,7 @@ final class LeaderWatch {
         }
     }
 
-    /** Gives leadership back to the preferred replica, once it has been ready for a while. */
+    /** Transfers leadership to the preferred replica once that replica has been ready for {@code delay}. */
     void rebalance(Duration delay) {
         LeaderState leading = roles.leading();
         BrokerId preferred = context.logState().voters().getFirst();
@@ -63,7 +63,7 @@ final class LeaderWatch {
         }
     }
 
-    /** A replica that takes nothing, as it has no room, would never take over, and all writes would wait for it meanwhile. */
+    /** The replica must keep up. A replica with a full disk would never take over, and the transfer would hold up all writes. */
     private static boolean isReady(Progress preferred, long goal) {
         return preferred.voting() && preferred.mode() == Progress.Mode.STREAM && preferred.match() >= goal;
     }

@@ -20,15 +20,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a replica knows of its log: extent, what is durable, what is committed, who the voters are. The log changes through
- * here only. For the group's thread.
+ * A replica's view of its log: bounds, durable index, commit index and voters. All changes of the log go through this class. For the group's thread.
  */
 final class LogState implements AppendCheck.LogView {
     private record End(long index, long nextOffset) {}
 
     private final PartitionLog log;
     private final LogVoters logVoters;
-    /** Ends of the entries that are not committed, so that a commit needs no reading. */
+    /** The ends of the uncommitted entries, so that a commit need not read the log. */
     private final Deque<End> uncommitted = new ArrayDeque<>();
 
     private LogBounds bounds;
@@ -38,7 +37,7 @@ final class LogState implements AppendCheck.LogView {
     private List<BrokerId> voters;
     private volatile boolean hasCaughtUp;
 
-    /** @throws CorruptLogException when the snapshot is missing that has what was dropped from the log */
+    /** @throws CorruptLogException when no snapshot covers the entries that were dropped from the log */
     LogState(PartitionLog log, LogVoters logVoters, Optional<Snapshot> snapshot) {
         this.log = log;
         this.logVoters = logVoters;
@@ -52,7 +51,7 @@ final class LogState implements AppendCheck.LogView {
         voters = logVoters.latest();
     }
 
-    /** The log has, durable, all that its leader had committed when this replica began to follow. */
+    /** Notes that the log has durable all entries that the leader had committed when this replica began to follow. */
     void caughtUp() {
         if (!hasCaughtUp) { // spares each flush a volatile write
             hasCaughtUp = true;
@@ -65,8 +64,8 @@ final class LogState implements AppendCheck.LogView {
     }
 
     /**
-     * Only what is committed is ever dropped or in a snapshot. But a leader's snapshot may stand beside a log that was to
-     * begin anew and did not, because of a crash: what that has may be anything.
+     * Dropped entries and a snapshot's entries are committed. But a crash may leave a leader's snapshot beside an old log that was not reset yet. So
+     * the snapshot counts only when the log has the snapshot's term at the snapshot's index.
      */
     private long committedAtStart(Optional<Snapshot> snapshot) {
         long dropped = bounds.firstIndex() - 1;
@@ -141,7 +140,7 @@ final class LogState implements AppendCheck.LogView {
         }
     }
 
-    /** Takes back entries that no majority has, as the leader of a term has others. */
+    /** Removes uncommitted entries that conflict with the log of the leader of {@code term}. */
     void truncate(long fromIndex, long term, LogSyncer syncer) {
         if (fromIndex <= commit) {
             throw diverged(fromIndex, term);
@@ -156,7 +155,7 @@ final class LogState implements AppendCheck.LogView {
         voters = logVoters.latest();
     }
 
-    /** Begins anew at the start of a leader's log. */
+    /** Empties the log, and restarts it where the leader's log begins. */
     void reset(long firstIndex, long startOffset, long previousTerm, long term, LogSyncer syncer) {
         if (commit >= firstIndex) {
             throw diverged(firstIndex, term);
@@ -172,8 +171,8 @@ final class LogState implements AppendCheck.LogView {
     }
 
     /**
-     * Raft excludes it (section 5.4.3). When an operator let another replica lead without a majority, which its term shows, this log is not the group's
-     * any more; else a majority has lost what was committed, and this log may be the last that has it.
+     * The failure for a leader's log that differs from committed entries, which Raft excludes (section 5.4.3). After an unclean election, which the
+     * term shows, this log is obsolete. Otherwise a majority has lost committed entries, and this log may be their last copy.
      */
     RuntimeException diverged(long index, long term) {
         String what = "the log of the leader of term " + term + " differs at index " + index
@@ -190,12 +189,12 @@ final class LogState implements AppendCheck.LogView {
         bounds = log.bounds();
     }
 
-    /** A sync has ended. */
+    /** A sync has made the log durable up to an index. */
     void durableUpTo(long index) {
         durable = Math.max(durable, Math.min(index, bounds.lastIndex()));
     }
 
-    /** Moves the commit index forward; says whether it moved. */
+    /** Advances the commit index, and returns whether the index moved. */
     boolean commitTo(long index) {
         if (index <= commit) {
             return false;
@@ -211,7 +210,7 @@ final class LogState implements AppendCheck.LogView {
         return term == bounds.lastTerm() ? voters : logVoters.ofTerm(term);
     }
 
-    /** The offset after an entry; that after the hole, if the entry is in one: all of that is committed, or it would be none. */
+    /** The offset after an entry. For an entry in a hole, the offset after the hole: a hole stands only for committed entries. */
     long nextOffsetOf(long index) {
         while (!uncommitted.isEmpty() && uncommitted.getFirst().index() < index) {
             uncommitted.removeFirst();

@@ -12,7 +12,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a log durable outside of the group's mailbox: while a sync runs, more is appended, and the next sync is for all of it.
+ * Syncs a log outside of the group's mailbox. Appends go on during a sync, and the next sync covers them all.
  *
  * <p><b>Threading.</b> For the group's thread, except for the sync itself, whose end is posted to that thread.
  */
@@ -60,7 +60,7 @@ final class LogSyncer {
             }
         }
 
-        /** After the sync's end the log may be closed. */
+        /** Skips the step when the sync has ended, because the log may be closed by then. */
         private void unlessDone(Runnable step) {
             try {
                 if (!done.isDone()) {
@@ -106,10 +106,10 @@ final class LogSyncer {
         this.onDurable = onDurable;
     }
 
-    /** Has everything up to an index made durable; {@code onDurable} is told. */
+    /** Requests a sync up to an index. The result goes to {@code onDurable}. */
     void request(long index) {
         if (durability == Durability.OS) {
-            onDurable.accept(index); // appended is as durable as demanded
+            onDurable.accept(index); // this durability needs no sync
             return;
         }
         wanted = Math.max(wanted, index);
@@ -124,7 +124,7 @@ final class LogSyncer {
         syncs.accept(sync);
     }
 
-    @SuppressWarnings("ReferenceEquality") // whether it is still the sync that is waited for
+    @SuppressWarnings("ReferenceEquality") // identity: whether the sync is still the running one
     private void ended(Sync sync) {
         if (running != sync) {
             return; // awaited by quiesce
@@ -137,7 +137,7 @@ final class LogSyncer {
         }
     }
 
-    /** Returns when no sync runs, and forgets what was wanted: before entries are taken back. */
+    /** Waits for the running sync, and drops further requests. Needed before a truncation. */
     void quiesce() {
         Sync sync = running;
         running = null;

@@ -14,9 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which voters a log has at a place. The first entry of every term says them, and they stay the same until the next term: a
- * leader that changes the voters begins a new term for it. So one entry has to be read, however long the log is; and when a
- * log begins behind that entry, the snapshot is of the same term and says them.
+ * Finds the voters of a log. The first entry of each term names the voters, and a change of voters begins a new term. So one read is enough for a log
+ * of any length. When that entry was dropped, the snapshot is of the same term and names the voters.
  */
 public record LogVoters(GroupSpec spec, PartitionLog log, SnapshotStore snapshots) {
     /** The voters at the end of the log. */

@@ -23,11 +23,11 @@ public final class Mailbox {
     private final Consumer<Throwable> onFault;
 
     /**
-     * Creates one.
+     * Creates an empty mailbox.
      *
      * @param executor runs the mailbox
      * @param afterBatch is run after each batch
-     * @param onFault is told what a task threw; the rest of its batch is not lost
+     * @param onFault gets the exception of a task; the rest of the batch still runs
      */
     public Mailbox(Executor executor, Runnable afterBatch, Consumer<Throwable> onFault) {
         this.executor = executor;
@@ -35,18 +35,18 @@ public final class Mailbox {
         this.onFault = onFault;
     }
 
-    /** Puts in a task; it is dropped when the mailbox is stopped. */
+    /** Queues a task. A stopped mailbox drops the task. */
     public void post(Runnable task) {
         post(task, () -> {});
     }
 
-    /** Puts in a task, with what is done instead when the mailbox is stopped. */
+    /** Queues a task. A stopped mailbox runs {@code otherwise} instead. */
     public void post(Runnable task, Runnable otherwise) {
         queue.add(new Task(task, otherwise));
         schedule();
     }
 
-    /** From now on tasks are dropped; for the mailbox's own thread. */
+    /** Drops all further tasks. For the mailbox's own thread. */
     public void stop() {
         stopped = true;
     }

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Brings each message to the part of the replica that it is for. For the group's thread. */
+/** Dispatches each message to the part of the replica that handles it. For the group's thread. */
 final class MessageHandler {
     private final GroupContext context;
     private final RaftGroup group;
@@ -57,7 +57,7 @@ final class MessageHandler {
         });
     }
 
-    /** Answers to a leader: of its term they are handled, of a later one they end its leadership (Raft, section 5.1). */
+    /** Handles a response of the leader's term. A response of a later term makes the leader step down (Raft, section 5.1). */
     private void ifMyTerm(long term, Consumer<LeaderState> action) {
         LeaderState leading = group.leading();
         if (leading != null && term > leading.term()) {
@@ -79,7 +79,7 @@ final class MessageHandler {
     }
 
     private void install(BrokerId from, RaftMessage.InstallSnapshot install, ByteBuffer payload) {
-        watch.heard(); // else it is asked in the midst of a long snapshot, and begins it anew
+        watch.heard(); // or a leader query would restart a long snapshot transfer
         if (install.term() < context.termState().term()) {
             context.transport()
                     .send(from, new RaftMessage.AppendNack(context.termState().term(), install.seq(), 0));
@@ -97,11 +97,11 @@ final class MessageHandler {
     private void install(FollowerState following, RaftMessage.InstallSnapshot.Head head, Snapshot snapshot) {
         long before = head.firstIndex() - 1;
         if (context.logState().termAt(before) == head.previousTerm()) {
-            return; // the logs meet: what is here is of use
+            return; // the logs match here, so the local log stays
         }
         boolean news = snapshot.index() >= context.snapshots().index();
         if (news) {
-            // First the snapshot: with it and an old log the leader would send it again, not so the other way round.
+            // Snapshot first: a crash before the reset only makes the leader resend. A reset first would leave a gap.
             context.snapshots().store(snapshot);
         }
         context.logState()
@@ -134,7 +134,7 @@ final class MessageHandler {
             context.peers().include(from);
             leading.asked(from);
         } else {
-            if (query.term() > 0) { // who is in no term yet takes nobody for its leader
+            if (query.term() > 0) { // a replica in term 0 knows no leader
                 context.transport()
                         .send(from, new RaftMessage.Resign(context.termState().term(), false));
             }
@@ -150,7 +150,7 @@ final class MessageHandler {
     private void resigned(BrokerId from, RaftMessage.Resign resign) {
         LeaderState leading = resign.leaves() ? group.leading() : null;
         if (leading != null) {
-            leading.joined(from); // whatever it had acknowledged, it may come back without
+            leading.joined(from); // the replica may come back without the entries that it acknowledged
         }
         if (leading != null && !context.logState().voters().contains(from)) {
             leading.letGo(from);

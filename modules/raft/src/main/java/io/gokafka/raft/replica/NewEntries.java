@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a follower was sent, without what it has already. A {@linkplain Hole hole} may have to be taken in part: the follower has the
- * entries of its beginning, as they were before the leader compacted them, or as a hole of its own.
+ * The entries of a message that the follower lacks. A {@linkplain Hole hole} may be new only in part: the follower may have the hole's first entries,
+ * either from before the leader's compaction or as a hole of its own.
  *
  * <p>For one thread.
  */
@@ -32,9 +32,9 @@ public final class NewEntries {
     }
 
     /**
-     * What follows an index; empty when the batches do not have as many entries as the sender says, so that something is missing.
+     * The entries after {@code prevIndex}; empty when the batches do not add up to {@code count}.
      *
-     * @param count number of entries; the first batch may have more, before them, when it is a hole
+     * @param count number of entries after {@code prevIndex}; the first batch may be a hole that begins earlier
      */
     public static Optional<NewEntries> of(long prevIndex, long count, List<RecordBatch> batches) {
         long entries = 0;
@@ -47,7 +47,7 @@ public final class NewEntries {
         return whole ? Optional.of(new NewEntries(batches, prevIndex + 1, before)) : Optional.empty();
     }
 
-    /** Leaves out what is there, up to the first entry that is not. */
+    /** Skips the entries that the follower has, up to the first missing entry. */
     public void skipWhile(Known known) {
         boolean all = true;
         while (all && !isEmpty()) {
@@ -60,7 +60,7 @@ public final class NewEntries {
         }
     }
 
-    /** How many of the next entries of a term are there. Terms never fall, so those that are come first. */
+    /** How many of the next entries the follower has with this term. Terms never fall, so those entries come first. */
     private long countOf(Known known, long left, long term) {
         long low = 0;
         long high = left;
@@ -79,7 +79,7 @@ public final class NewEntries {
         return next == batches.size();
     }
 
-    /** Bytes of what is left, but for the group's own entries. */
+    /** The bytes of the remaining batches, without Raft's own entries. */
     public int recordBytes() {
         int bytes = 0;
         for (RecordBatch batch : batches.subList(next, batches.size())) {
@@ -94,9 +94,9 @@ public final class NewEntries {
     }
 
     /**
-     * The batches to append to a log that ends with an offset.
+     * The batches to append to a log that ends at {@code endOffset}.
      *
-     * @throws InvariantBroken when they do not follow it: the leader's log is another one
+     * @throws InvariantBroken when the batches do not continue at that offset, so the leader's log differs
      */
     public List<ByteBuffer> from(long endOffset) {
         List<ByteBuffer> fresh = new ArrayList<>(batches.size() - next);
@@ -112,7 +112,7 @@ public final class NewEntries {
         return fresh;
     }
 
-    /** What is left of a hole: where it begins, this follower alone knows. */
+    /** The part of a hole that the follower lacks. Only the follower knows the offset at which that part begins. */
     private RecordBatch rest(RecordBatch hole, long offset) {
         if (offset < hole.baseOffset() || offset >= hole.nextOffset()) {
             throw new InvariantBroken("the leader has the hole " + hole + " where this replica has offset " + offset);

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which replicas of the group can be reached. A broker that was started anew is another incarnation: what the former one was
- * sent is lost, and it does not lead any more. For the group's thread.
+ * Tracks which replicas of the group are reachable. A restarted broker is a new incarnation: messages to the old incarnation are lost, and so is its
+ * leadership. For the group's thread.
  */
 final class Peers {
     private final BrokerId self;
@@ -33,13 +33,13 @@ final class Peers {
         this.logState = logState;
     }
 
-    /** Replaces what is in reach; returns the replicas that were not there before, or as another incarnation. */
+    /** Sets the reachable replicas. Returns the replicas that are new, or have a new incarnation. */
     List<BrokerId> update(Map<BrokerId, Object> now) {
         List<BrokerId> joined = onlyIn(now, incarnations);
         gone = onlyIn(incarnations, now);
         incarnations = now;
         if (leader != null && leaderIncarnation == null) {
-            leaderIncarnation = now.get(leader); // it was followed before it was seen
+            leaderIncarnation = now.get(leader); // the leader was followed before it was in the view
         }
         return joined;
     }
@@ -55,7 +55,7 @@ final class Peers {
         return only;
     }
 
-    /** Who left, or came anew, with the last update. */
+    /** The replicas that left or restarted in the last update. */
     List<BrokerId> gone() {
         return gone;
     }
@@ -67,7 +67,7 @@ final class Peers {
         return others;
     }
 
-    /** The voters that can be reached, in the order of preference; this replica, if it is one, can. */
+    /** The reachable voters, in the order of preference. This replica always counts as reachable. */
     List<BrokerId> reachableVoters() {
         List<BrokerId> reachable = new ArrayList<>(); // no stream: each step of an election asks
         for (BrokerId voter : logState.voters()) {
@@ -78,7 +78,7 @@ final class Peers {
         return reachable;
     }
 
-    /** Someone leads now, or no one. */
+    /** Sets the known leader; null for none. */
     void follow(@Nullable BrokerId newLeader) {
         leader = newLeader;
         leaderIncarnation = newLeader == null ? null : incarnations.get(newLeader);
@@ -94,21 +94,21 @@ final class Peers {
         return known.equals(self) || elected == null || elected.equals(incarnations.get(known));
     }
 
-    /** A replica that is to be given the log. */
+    /** Adds a non-voter to the group's view. */
     void include(BrokerId replica) {
         if (!logState.voters().contains(replica) && extras.add(replica)) {
             votersMayHaveChanged();
         }
     }
 
-    /** A replica that needs nothing any more. */
+    /** Removes a non-voter from the group's view. */
     void exclude(BrokerId replica) {
         if (extras.remove(replica)) {
             show();
         }
     }
 
-    /** Former voters are still to be told that they are none. */
+    /** Updates the view. Former voters stay in the view, because they have yet to learn of their removal. */
     void votersMayHaveChanged() {
         if (extras.isEmpty() && shown.equals(logState.voters())) {
             return; // as after nearly every append
@@ -117,7 +117,7 @@ final class Peers {
         show();
     }
 
-    /** Shows the group's view the replicas as they are now. */
+    /** Passes the current voters and non-voters to the group's view. */
     private void show() {
         List<BrokerId> now = new ArrayList<>(logState.voters());
         extras.removeAll(now);

@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Planned changes: of the leader, and of the voters. Both are done by the leader beginning a new term: in another's favour,
- * or in its own with other voters. A change of voters begins only when an entry of the leader's term is committed, and its
- * new term is the very next one (see {@code docs/consensus.md} for why that is safe). For the group's thread.
+ * Leadership transfers and changes of voters. For both, the leader begins a new term: in favour of a successor, or for itself with other voters. A
+ * change of voters begins only after an entry of the leader's term is committed, and uses the very next term ({@code docs/consensus.md} says why that
+ * is safe). For the group's thread.
  */
 final class PlannedChanges {
     private static final long TRANSFER_NANOS = 3_000_000_000L;
@@ -49,18 +49,18 @@ final class PlannedChanges {
         }
     }
 
-    /** What was proposed before a transfer is not held. */
+    /** Appends the queued proposals first, so that the transfer does not hold them back. */
     private void flushFor(CompletableFuture<Void> done) {
         try {
             roles.flush();
         } catch (RuntimeException | Error fault) {
-            // Nobody else would answer it: the transfer has not begun.
+            // Nobody else would complete the future: the transfer has not begun.
             done.completeExceptionally(new ConsensusException.ReplicaFailed("the replica has failed", fault));
             throw fault;
         }
     }
 
-    /** Takes the place of a change that is not complete: what was wanted then is not wanted any more. */
+    /** Starts a change of voters. An unfinished earlier change fails. */
     void changeVoters(List<BrokerId> voters, CompletableFuture<Void> done) {
         endChange(new ConsensusException.Refused("other voters are wanted now", null));
         long deadline = context.now() + context.settings().catchUpTimeout().toNanos();
@@ -81,7 +81,7 @@ final class PlannedChanges {
                 && context.logState().lastIndex() - target.match() <= HOLD_ENTRIES;
     }
 
-    /** Goes on with what is planned, as far as it can. */
+    /** Takes the next step of the planned transfer or change, if that step is possible now. */
     void advance() {
         LeaderState leading = roles.leading();
         if (leading == null || !leading.termCommitted()) {
@@ -125,7 +125,7 @@ final class PlannedChanges {
         }
     }
 
-    /** With an entry of this term: one whose log ends before a replica was made to lead alone elects nobody ({@link GroupContext#isLeftBehind}). */
+    /** A ready replica has an entry of this term: a log that ends before an unclean election cannot vote ({@link GroupContext#isLeftBehind}). */
     private boolean isReady(LeaderState leading, BrokerId replica) {
         Progress progress = leading.progressOf(replica);
         if (progress != null && progress.throttledCopy() != null) {
@@ -152,7 +152,7 @@ final class PlannedChanges {
         step = new Step(term, List.of(context.self()));
     }
 
-    /** The voters of a term that this replica begins to lead. If that was held for another, its vote did not come in time. */
+    /** The voters of a term that this replica begins to lead. A pending transfer fails, because its target's vote did not come in time. */
     List<BrokerId> votersOfTerm(long term) {
         if (transfer != null) {
             endTransfer(new ConsensusException.Refused(transfer.target() + " did not take over leadership", null));
@@ -164,7 +164,7 @@ final class PlannedChanges {
                 : context.logState().voters();
     }
 
-    /** Gives up what takes too long; says whether something is planned. */
+    /** Fails a transfer or change that is past its deadline. Returns whether one is still pending. */
     boolean tick() {
         if (transfer != null && context.now() > transfer.deadline()) {
             endTransfer(
@@ -176,7 +176,7 @@ final class PlannedChanges {
         return transfer != null || change != null;
     }
 
-    /** Another leads now. */
+    /** Another replica leads now. */
     void ledBy(BrokerId leader) {
         Transfer ended = transfer;
         transfer = null;
@@ -191,7 +191,7 @@ final class PlannedChanges {
         }
     }
 
-    /** The new term came to nothing. */
+    /** The election for the new term has failed. */
     void failed() {
         step = null;
         fail(new ConsensusException.Refused("the election of the new leader failed", null));

@@ -5,17 +5,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a leader knows of one other replica, and what it has sent to it. For the group's thread, except {@link #match}.
- */
+/** A leader's replication state for one other replica. For the group's thread, except {@link #match}. */
 final class Progress {
-    /** How the replica is fed. */
+    /** How the leader sends to the replica. */
     enum Mode {
-        /** Its log is compared with the leader's: one small message at a time. */
+        /** The leader searches for the index at which the logs match, with one small message at a time. */
         PROBE,
-        /** It is sent entries, many messages at a time. */
+        /** The leader sends entries, with many messages in flight. */
         STREAM,
-        /** It is sent the snapshot, one part at a time, because the log begins behind its end. */
+        /** The leader sends its snapshot, one part at a time, because the replica's log ends before the leader's log begins. */
         INSTALL
     }
 
@@ -40,7 +38,7 @@ final class Progress {
     private long inFlightBytes;
     private boolean voting;
     private boolean awaiting;
-    /** It has taken nothing yet since its log was compared: one message at a time, as it may have no room for more. */
+    /** The replica has accepted no entry since the probe. Its disk may be full, so the leader sends one message at a time. */
     private boolean cautious;
 
     private boolean reading;
@@ -88,12 +86,12 @@ final class Progress {
         return voting;
     }
 
-    /** The latest message that it has answered. */
+    /** The sequence number of the latest message that the replica has acknowledged. */
     long ackedSeq() {
         return ackedSeq;
     }
 
-    /** The leader's count at the first message after the replica came into reach. */
+    /** The sequence number of the leader's first message after the replica became reachable. */
     long joinedSeq() {
         return joinedSeq;
     }
@@ -106,7 +104,7 @@ final class Progress {
         return room(window) > 0 && !reading;
     }
 
-    /** Bytes that may still be sent before it answers. One message may go beyond that. */
+    /** The bytes that may still be sent before the replica answers. One message may exceed this number. */
     long room(int window) {
         return (cautious ? 1 : window) - inFlightBytes;
     }
@@ -115,7 +113,7 @@ final class Progress {
         return awaiting;
     }
 
-    /** Whether nothing is on its way to it, and it was not told that so much is committed. */
+    /** Whether the replica is idle, and has not been sent this commit index. */
     boolean owesCommit(long commit) {
         return mode == Mode.STREAM && isIdle() && commitSent < commit;
     }
@@ -124,7 +122,7 @@ final class Progress {
         reading = now;
     }
 
-    /** What is read for it next needs room on its way. */
+    /** Notes the catch-up reservation for the next read. */
     void borrows(CatchUpBudget.Share share) {
         borrowing = share;
     }
@@ -150,7 +148,7 @@ final class Progress {
         }
     }
 
-    /** A message was sent that takes room until it or a later one is answered: when the logs are compared anew, it is still under way. */
+    /** Holds a reservation until message {@code seq} or a later one is answered. A new probe does not release it: the message is still in flight. */
     void sentBorrowing(long seq, CatchUpBudget.Share share) {
         borrowed.addLast(new Borrowed(seq, share));
     }
@@ -161,7 +159,7 @@ final class Progress {
         }
     }
 
-    /** It is fed no more. */
+    /** Ends the replication to this replica, and releases its reservations. */
     void end() {
         endThrottle();
         giveBackUpTo(Long.MAX_VALUE);
@@ -183,7 +181,7 @@ final class Progress {
         entriesSentAt = now;
     }
 
-    /** When entries were last streamed to it, or it came into reach. */
+    /** When entries were last streamed to the replica, or when the replica became reachable. */
     long entriesSentAt() {
         return entriesSentAt;
     }
@@ -197,14 +195,14 @@ final class Progress {
         return inFlight.isEmpty() ? 0 : now - inFlight.getFirst().at();
     }
 
-    /** A message was sent that must be answered before the next. */
+    /** A message was sent that must be answered before the next message is sent. */
     void sentQuestion(long seq, long now) {
         awaiting = true;
         probeSeq = seq;
         sentAt = now;
     }
 
-    /** Compares the logs anew, from an index. */
+    /** Starts a new probe at an index. */
     void probeFrom(long index) {
         mode = Mode.PROBE;
         next = Math.max(index, match + 1);
@@ -215,7 +213,7 @@ final class Progress {
 
     void install() {
         if (borrowing != null) {
-            borrowing.giveBack(); // what it asked for is not read any more
+            borrowing.giveBack(); // the read for this reservation is no longer needed
             borrowing = null;
         }
         mode = Mode.INSTALL;
@@ -224,7 +222,7 @@ final class Progress {
         inFlightBytes = 0;
     }
 
-    /** Whether an answer is to a message from before the logs began to be compared anew. */
+    /** Whether a response answers a message from before the latest probe. */
     boolean isStale(long seq) {
         return seq < probeSeq;
     }
@@ -237,7 +235,7 @@ final class Progress {
         heard(seq, now);
         ackedSeq = Math.max(ackedSeq, seq);
         cautious &= newMatch <= match;
-        match = voting && !nowVoting ? newMatch : Math.max(match, newMatch); // else it has lost its disk
+        match = voting && !nowVoting ? newMatch : Math.max(match, newMatch); // newly blank: its disk is lost
         voting = nowVoting;
         while (!inFlight.isEmpty() && inFlight.getFirst().last() <= match) {
             inFlightBytes -= inFlight.removeFirst().bytes();
@@ -251,8 +249,8 @@ final class Progress {
     }
 
     /**
-     * It has answered a message. Only an answer that came soon has the next question given up soon: with a replica that is far away each
-     * answer would else come after its question was given up, for ever.
+     * The replica has answered. Only a quick answer resets the retry backoff. Otherwise each probe of a distant replica would time out before its
+     * answer, for ever.
      */
     void heard(long seq, long now) {
         heardAt = now;
@@ -262,19 +260,19 @@ final class Progress {
         }
     }
 
-    /** Whether it has been asked for long, again and again, without an answer: its broker may have no such replica any more. */
+    /** Whether the replica has answered no probe for a long time. Its broker may not have the replica any more. */
     boolean isSilent(long now) {
         return mode == Mode.PROBE && awaiting && now - heardAt > SILENT_NANOS;
     }
 
-    /** Whether the answer takes so long that the message is taken for lost. */
+    /** Whether the answer is so late that the message counts as lost. */
     boolean isOverdue(long now) {
         if (mode == Mode.STREAM) {
             return !inFlight.isEmpty() && now - Math.max(sentAt, heardAt) > STREAM_RETRY_NANOS;
         }
         boolean overdue = awaiting && now - sentAt > backoff * PROBE_RETRY_NANOS;
         if (overdue && backoff == MAX_BACKOFF) {
-            giveBackUpTo(Long.MAX_VALUE); // lost, by now; a replica that never answers must not starve the others
+            giveBackUpTo(Long.MAX_VALUE); // a replica that never answers must not starve the others
         }
         if (overdue) {
             backoff = Math.min(MAX_BACKOFF, backoff * 2);

@@ -10,17 +10,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * The proposals of a leader: those that wait to be appended, and those that wait to be committed. They survive the terms
- * that this replica leads one after the other. For the group's thread.
- */
+/** A leader's proposals that wait for their append or their commit. Proposals survive a new term under the same leader. For the group's thread. */
 final class Proposals {
     /** A proposal that may get any base offset. */
     static final long ANY_OFFSET = -1;
 
     private static final long NOT_LEADING = Long.MAX_VALUE;
 
-    /** A proposal and what it has become. */
+    /** A proposal, and its position in the log once appended. */
     static final class Pending {
         private final RecordBatch batch;
         private final Proposal proposal;
@@ -32,7 +29,7 @@ final class Proposals {
         private long baseOffset;
 
         /**
-         * @param fitsLaterTerms whether the terms that this replica leads right after the expected one will do too
+         * @param fitsLaterTerms whether a later term is accepted too, if this replica has led without interruption
          * @param expectedOffset the base offset that the batch must get, or {@link #ANY_OFFSET}
          */
         Pending(RecordBatch batch, Proposal proposal, long expectedTerm, boolean fitsLaterTerms, long expectedOffset) {
@@ -85,7 +82,7 @@ final class Proposals {
         return !queued.isEmpty();
     }
 
-    /** Takes what is queued, to be appended at once in a term, from an offset on. A proposal for another term or another offset fails. */
+    /** Takes the queued proposals, for an immediate append at {@code endOffset}. A proposal that expects another term or offset fails. */
     List<Pending> takeQueued(long term, long endOffset, Supplier<ConsensusException> ofOtherTerms) {
         List<Pending> fitting = new ArrayList<>(queued.size());
         long offset = endOffset;
@@ -109,7 +106,7 @@ final class Proposals {
         return all;
     }
 
-    /** They were appended, from an index. */
+    /** Records that the taken proposals were appended, beginning at {@code firstIndex}. */
     void appended(List<Pending> taken, long firstIndex, long term) {
         long index = firstIndex;
         for (Pending pending : taken) {
@@ -137,7 +134,7 @@ final class Proposals {
         }
     }
 
-    /** This replica leads no more. Fails all: those that were never appended with one reason, the others with another. */
+    /** Ends the leadership: fails the queued proposals with {@code ofQueued}, and the appended proposals with {@code ofAppended}. */
     void failAll(ConsensusException ofQueued, ConsensusException ofAppended) {
         ledSince = NOT_LEADING;
         takeAllQueued().forEach(p -> p.fail(ofQueued));

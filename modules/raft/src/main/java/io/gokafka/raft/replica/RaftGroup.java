@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One replica: what role it plays in which term, and how it gets from one to the other. All state is owned by the group's
- * thread; the {@link RaftReplica} posts everything here.
- */
+/** One replica's role, and the transitions between roles. The group's thread owns all state; {@link RaftReplica} posts all calls to that thread. */
 final class RaftGroup implements RoleChanges {
     private final GroupContext context;
     private final Elections elections;
@@ -23,11 +20,7 @@ final class RaftGroup implements RoleChanges {
     private boolean suspended;
     private Role role;
 
-    /**
-     * Opens a replica.
-     *
-     * @param publish is run when what others see has changed, before anyone is told
-     */
+    /** @param publish publishes the replica's state to other threads; runs before listeners are told */
     RaftGroup(ReplicaOptions options, Mailbox mailbox, GroupTransport transport, Runnable publish) {
         context = GroupContext.open(options, mailbox, transport, this::tick, publish);
         context.countElectionEvent();
@@ -35,7 +28,7 @@ final class RaftGroup implements RoleChanges {
         plannedChanges = new PlannedChanges(context, this);
         uncleanElection = new UncleanElection(context, this, elections);
         role = currentRole();
-        context.peers().votersMayHaveChanged(); // since the group was created, whose replicas the view shows so far
+        context.peers().votersMayHaveChanged(); // so far the view has only the initial voters
     }
 
     GroupContext context() {
@@ -163,7 +156,7 @@ final class RaftGroup implements RoleChanges {
         boolean led = ended != null || suspended;
         leading = null;
         suspended = false;
-        reportRole(); // those who wait for what fails now see it
+        reportRole(); // first, so that the callers of failed proposals see the new role
         if (led) {
             ConsensusException notLeader = new ConsensusException.NotLeader(successor);
             if (ended != null) {
@@ -191,7 +184,7 @@ final class RaftGroup implements RoleChanges {
         elections.retryLater();
     }
 
-    /** Other replicas are in reach now; an incarnation is a start of a broker. */
+    /** The reachable replicas have changed. An incarnation identifies one start of a broker. */
     void peersChanged(Map<BrokerId, Object> incarnations, Runnable judgeView) {
         List<BrokerId> joined = context.peers().update(incarnations);
         judgeView.run();
@@ -210,7 +203,7 @@ final class RaftGroup implements RoleChanges {
         }
     }
 
-    /** It was elected by those who had not heard of the other one yet, or was out of its reach. */
+    /** Steps down after an unclean election elsewhere. This leader's voters had not heard of the other leader, or this leader was cut off. */
     void stepDownIfLeftBehind() {
         if (leads() && context.isLeftBehind()) {
             stepDown("an operator let another replica lead");
@@ -222,7 +215,7 @@ final class RaftGroup implements RoleChanges {
         stepDown("a majority of the voters is out of reach");
     }
 
-    /** The broker learns what is known to be committed: in an idle group nothing else would tell it. */
+    /** Reports the commit index after the opening. In an idle group nothing else would report it. */
     void opened() {
         context.options()
                 .listener()
@@ -244,7 +237,7 @@ final class RaftGroup implements RoleChanges {
         reportRole();
     }
 
-    /** Goes on with what is under way; says whether there is something. */
+    /** Drives retries and timeouts. Returns whether work is still pending. */
     private boolean tick() {
         boolean busy = leading != null && leading.tick();
         busy |= plannedChanges.tick();
@@ -281,7 +274,7 @@ final class RaftGroup implements RoleChanges {
         }
     }
 
-    /** Takes no part any more. What was appended may be committed all the same, by the others. */
+    /** Leaves the group. The other replicas may still commit the appended proposals. */
     void end(ConsensusException why) {
         context.peers()
                 .others()

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This broker's replica of a group, as the broker and the network see it: what they ask is put into the group's
- * {@link Mailbox}, and what it has become is published for any thread to read.
+ * This broker's replica of a group, as the broker and the network see it. Calls are posted to the group's {@link Mailbox}. The replica's state is
+ * published for any thread to read.
  *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
@@ -63,8 +63,8 @@ public final class RaftReplica implements ReplicaGroup {
     /**
      * Opens a replica.
      *
-     * @param transport the way to the others
-     * @param onEnd is run when it has failed or was closed
+     * @param transport sends to the other replicas
+     * @param onEnd runs when the replica has failed or was closed
      */
     public RaftReplica(ReplicaOptions options, GroupTransport transport, Runnable onEnd) {
         this.options = options;
@@ -88,9 +88,9 @@ public final class RaftReplica implements ReplicaGroup {
     }
 
     /**
-     * Other replicas can be reached now.
+     * The reachable replicas have changed.
      *
-     * @param incarnations the reachable ones, each with what tells one start of its broker from the next
+     * @param incarnations the reachable replicas, each with an object that identifies the start of its broker
      * @param judge is run on the group's thread, to decide whether an election is due
      */
     public void peersChanged(Map<BrokerId, Object> incarnations, Runnable judge) {
@@ -122,7 +122,7 @@ public final class RaftReplica implements ReplicaGroup {
         return context.termState().term();
     }
 
-    /** Cheap, for idle groups: gives leadership back when it is due, and looks after silent leaders when told to. */
+    /** Cheap periodic upkeep: steps down if left behind, returns leadership to the preferred replica, or checks a silent leader if asked to. */
     public void housekeep(boolean checkLeader, Duration silence) {
         Published now = published;
         boolean leads = now.role() instanceof Role.Leader;
@@ -275,7 +275,7 @@ public final class RaftReplica implements ReplicaGroup {
         call(() -> retention.dropPrefix(firstIndex));
     }
 
-    /** Runs something on the group's thread and waits for it; a refusal is the caller's, another failure the replica's. */
+    /** Runs an action on the group's thread and waits. A {@link ConsensusException} fails only the call; any other failure stops the replica. */
     private <T> T call(Supplier<T> action) {
         CompletableFuture<T> done = new CompletableFuture<>();
         mailbox.post(
@@ -326,12 +326,12 @@ public final class RaftReplica implements ReplicaGroup {
                 group.role(), logState.voters(), logState.commit(), logState.highWatermark(), group.leading());
     }
 
-    /** The replica cannot take part. */
+    /** Stops the replica because of a fault. */
     public void fail(Exception fault) {
         mailbox.post(() -> failed(fault));
     }
 
-    /** A fault on the group's thread: nothing goes on that might lose or show wrong data. */
+    /** Stops the replica after a fault on the group's thread, because going on might lose data or show wrong data. */
     private void failed(Throwable fault) {
         LOG.log(System.Logger.Level.ERROR, "replica of " + options.spec().id() + " has failed", fault);
         end(
@@ -365,7 +365,7 @@ public final class RaftReplica implements ReplicaGroup {
                             c -> c.end(
                                     new ConsensusException.Indeterminate("the replica was closed before the commit")));
                     try {
-                        context.syncer().quiesce(); // the store is the caller's again
+                        context.syncer().quiesce(); // the caller owns the store again
                     } finally {
                         quiet.complete(null);
                     }

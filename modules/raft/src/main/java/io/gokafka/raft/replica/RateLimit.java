@@ -9,10 +9,10 @@ import io.gokafka.api.consensus.Throttles;
  * <p>For one thread at a time. Times are of {@link Timers#nanos}.
  */
 final class RateLimit {
-    /** So much unused time is kept, because timers and reads are late on a busy broker. */
+    /** At most this much unused time is saved up, because timers and reads are late on a busy broker. */
     private static final double SAVED_SECONDS = 0.1;
 
-    /** Forced bytes hold the other copies back for at most so long after the last of them. */
+    /** Forced bytes hold the other copies back for at most this time after the last forced message. */
     private static final double FORCED_SECONDS = 1;
 
     private long rate;
@@ -53,7 +53,7 @@ final class RateLimit {
         debt = Math.max(debt, (double) bytes);
     }
 
-    /** In bytes; negative when unused time is left. */
+    /** The debt in bytes; negative when unused time is saved up. */
     long debt(long now) {
         pay(now);
         return (long) debt;

@@ -10,19 +10,19 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * What a replica is given.
+ * The configuration and services of a replica.
  *
  * @param self this broker
  * @param spec the group
- * @param store its log, vote and snapshot
- * @param listener the broker's ear
+ * @param store the replica's log, vote and snapshot
+ * @param listener is told of roles, commits, snapshots and failures
  * @param durability what counts as durable
  * @param settings the settings
  * @param timers the clock
  * @param executor runs the group's own thread
  * @param syncs runs the syncs of the log, outside of the group's thread
  * @param reads runs reads for replicas that are behind
- * @param catchUp how much of what they read may be under way; shared by all groups of a broker
+ * @param catchUp bounds the catch-up bytes in flight; shared by all groups of a broker
  * @param electionRate shared by all groups of a broker
  * @param throttle limits the copies to new replicas; shared by all groups of a broker
  * @param answerTimes shared by all groups of a broker

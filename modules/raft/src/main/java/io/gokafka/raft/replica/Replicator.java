@@ -14,11 +14,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Sends a leader's log to the other replicas: to those that keep up from memory, to the others in bounded pieces that are
- * read beside the group's thread. For the group's thread.
+ * Sends a leader's log to the other replicas. Replicas that keep up get entries from memory. For lagging replicas, another thread reads bounded
+ * chunks from the log. For the group's thread.
  */
 final class Replicator {
-    /** What goes with the question whether a replica has the entry before: the first entry of a term, and little else. */
+    /** The most bytes of entries that a probe carries: enough for the first entry of a term. */
     private static final int WITH_A_QUESTION = 4 << 10;
 
     private final GroupContext context;
@@ -43,12 +43,12 @@ final class Replicator {
         return ++seq;
     }
 
-    /** What {@link #nextSeq} will say. */
+    /** The next result of {@link #nextSeq}. */
     long comingSeq() {
         return seq + 1;
     }
 
-    /** Keeps what was appended, in pieces as they are sent. */
+    /** Caches appended batches, in chunks of the size of a message. */
     void remember(long firstIndex, long firstPrevTerm, List<ByteBuffer> batches) {
         int from = 0;
         int size = 0;
@@ -66,7 +66,7 @@ final class Replicator {
         tail.add(EntryChunk.of(firstIndex + from, prevTerm, batches.subList(from, batches.size())));
     }
 
-    /** Bytes in memory from the piece that begins at an index to the log's end; 0 when there is no such piece. */
+    /** The cached bytes from the chunk that begins at an index to the log's end; 0 when no chunk begins there. */
     long cachedFrom(long index) {
         return tail.bytesFrom(index);
     }
@@ -75,7 +75,7 @@ final class Replicator {
         tail.dropUpTo(index);
     }
 
-    /** Sends a replica what it may be sent now. */
+    /** Sends a replica the probe or the entries that its mode and window allow. */
     void feed(Progress to, long commit) {
         switch (to.mode()) {
             case PROBE -> probe(to, commit);
@@ -84,7 +84,7 @@ final class Replicator {
         }
     }
 
-    /** Has a replica answer, without entries. */
+    /** Sends a streaming replica a message without entries that demands an answer. */
     void ask(Progress to, long askSeq, long commit) {
         if (to.mode() == Progress.Mode.STREAM) {
             send(to, askSeq, to.next() - 1, commit, true);
@@ -92,7 +92,7 @@ final class Replicator {
         }
     }
 
-    /** A replica is not sent anything more. */
+    /** Ends the snapshot transfer to a replica, if one is running. */
     void stopped(BrokerId replica) {
         snapshots.stopped(replica);
     }
@@ -147,11 +147,11 @@ final class Replicator {
         if (context.options().spec().promptCommits() || !to.voting()) {
             tellCommit(to, commit);
         } else if (to.owesCommit(commit)) {
-            context.ticker().soon(); // unless entries go there before
+            context.ticker().soon(); // sends the commit index, unless entries carry it first
         }
     }
 
-    /** Tells a replica what is committed, unless it knows, or entries are on their way that tell it. */
+    /** Sends the commit index to a replica, unless the replica has it or messages are still in flight. */
     void tellCommit(Progress to, long commit) {
         if (to.owesCommit(commit)) {
             send(to, nextSeq(), to.next() - 1, commit, false);
@@ -159,12 +159,12 @@ final class Replicator {
         }
     }
 
-    /** An own thread reads: what a replica that is behind needs is not in memory, and must not delay the others. */
+    /** Reads a lagging replica's entries from the log on another thread, so that the read does not delay the other replicas. */
     private void read(Progress to) {
         long first = to.next();
         long prevTerm = context.logState().termAt(first - 1);
         if (prevTerm < 0) {
-            to.probeFrom(first); // the log begins later now
+            to.probeFrom(first); // the entry was dropped from the log
             probe(to, commitToShow(to));
             return;
         }
@@ -205,8 +205,8 @@ final class Replicator {
     }
 
     /**
-     * Reads for another replica, and goes on if this one still leads the term. Else the log may have been cut while it was read, and a failure
-     * says nothing about it.
+     * Reads on another thread, and goes on only if this replica still leads the term. Otherwise the log may have been truncated during the read, so a
+     * failure is ignored.
      */
     <T> void whileLeading(Supplier<T> read, BiConsumer<LeaderState, T> next) {
         context.async(read, result -> roles.ifLeading(term, now -> next.accept(now, result)), () -> roles.leads(term));
@@ -235,7 +235,7 @@ final class Replicator {
         leading.feed(to);
     }
 
-    /** What is damaged stops this replica, and is not sent. */
+    /** Damaged entries stop this replica, and are not sent. */
     private Optional<EntryChunk> readChunk(long first, long prevTerm, int mostBytes) {
         try {
             EntryRun read = EntryVerifier.read(context.log(), first, Long.MAX_VALUE, mostBytes);

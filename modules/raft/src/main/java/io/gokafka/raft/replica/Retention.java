@@ -3,7 +3,7 @@ package io.gokafka.raft.replica;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.storage.Snapshot;
 
-/** The beginning of the log: snapshots, and what may be dropped because of them. For the group's thread. */
+/** Takes snapshots, and drops the log prefix that a snapshot covers. For the group's thread. */
 final class Retention {
     private final GroupContext context;
 
@@ -11,19 +11,19 @@ final class Retention {
         this.context = context;
     }
 
-    /** A snapshot of this state as of a committed index, which is durable then. */
+    /** Syncs the log, and builds a snapshot of the state at a committed index. */
     Snapshot snapshot(long index, byte[] state) {
         LogState logState = context.logState();
         if (index > logState.commit() || index < logState.firstIndex() - 1) {
             throw new ConsensusException.Refused(
                     "index " + index + " is not committed (up to " + logState.commit() + ") and in the log", null);
         }
-        context.syncNow(); // a snapshot must not outlive what it stands for
+        context.syncNow(); // a snapshot must not cover entries that a crash can lose
         long offset = index == logState.commit() ? logState.highWatermark() : logState.nextOffsetOf(index);
         return new Snapshot(index, logState.termAt(index), offset, logState.votersAt(index), state);
     }
 
-    /** Drops what the broker does not need, within what is committed and in the snapshot. */
+    /** Drops the entries before {@code firstIndex}, which must not exceed the commit index or the snapshot's index. */
     long dropPrefix(long firstIndex) {
         long allowed = Math.min(context.snapshots().index(), context.logState().commit());
         if (firstIndex > allowed) {

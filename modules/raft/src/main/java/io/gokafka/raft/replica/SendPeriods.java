@@ -21,7 +21,7 @@ final class SendPeriods {
         this.context = context;
     }
 
-    /** Whether a follower has had its turn; if so, the group runs again when the next period begins. */
+    /** Whether a follower was sent entries in this period already. If so, the group runs again when the next period begins. */
     boolean holds(Progress follower, long unsentBytes) {
         if (unsentBytes < FULL_BATCH || context.options().listener().waitsForCommits()) {
             return false;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the parts of a leader's snapshot. For the group's thread. */
 final class SnapshotReceiver {
     private RaftMessage.InstallSnapshot.@Nullable Head head;
-    /** Let go when it is complete. */
+    /** The parts so far. Released when the snapshot is complete. */
     private ByteArrayOutputStream state = new ByteArrayOutputStream();
 
     private int received;
@@ -20,7 +20,7 @@ final class SnapshotReceiver {
         return received;
     }
 
-    /** Takes a part; the snapshot when it was the last. Parts that do not continue what is there are ignored. */
+    /** Adds a part, and returns the snapshot after the last part. A part at an unexpected position is ignored. */
     Optional<Snapshot> take(RaftMessage.InstallSnapshot install, ByteBuffer payload) {
         if (!install.head().equals(head) || install.position() == 0) {
             head = install.head();

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Sends a leader's snapshot, and where its log begins, to replicas that end before that: one part at a time, the next on the
- * answer. After it they are sent the log from its beginning, so that they get all retained data. For the group's thread.
+ * Sends the leader's snapshot to replicas whose logs end before the leader's log begins, one part for each answer. A replica then gets the log from
+ * its first index, and so has all retained data. For the group's thread.
  */
 final class SnapshotSender {
     private record Running(RaftMessage.InstallSnapshot.Head head, byte[] state) {}
@@ -35,7 +35,7 @@ final class SnapshotSender {
             }
             Snapshot snapshot = loaded.orElseThrow(() -> new CorruptLogException("the snapshot is gone"));
             if (snapshot.index() < context.logState().firstIndex() - 1) {
-                start(to); // the log was cut behind a later one meanwhile: between the two would be a gap
+                start(to); // the log start has passed this snapshot meanwhile, which would leave a gap
             } else {
                 running.put(to.replica(), new Running(head(snapshot), snapshot.state()));
                 send(to, 0);
@@ -43,7 +43,7 @@ final class SnapshotSender {
         });
     }
 
-    /** What was left to send need not be kept. */
+    /** Drops the rest of the transfer to a replica. */
     void stopped(BrokerId replica) {
         running.remove(replica);
     }

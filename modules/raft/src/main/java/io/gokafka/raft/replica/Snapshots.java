@@ -4,7 +4,7 @@ import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.SnapshotStore;
 
-/** Replaces a replica's snapshot by later ones only, whether it is the broker's or a leader's. Safe for several threads. */
+/** Replaces a replica's snapshot only by one that is no older, whether the broker or a leader made it. Safe for several threads. */
 public final class Snapshots {
     private final SnapshotStore store;
     private long index;
@@ -19,7 +19,7 @@ public final class Snapshots {
         return index;
     }
 
-    /** Stores one; refused when a later one is there. */
+    /** Stores a snapshot; refused when the stored snapshot has a higher index. */
     public synchronized void store(Snapshot snapshot) {
         if (snapshot.index() < index) {
             throw new ConsensusException.Refused(

@@ -74,7 +74,7 @@ final class SpareFollowers {
         return true;
     }
 
-    /** Notes how long a follower has taken, before its progress takes the acknowledgement. */
+    /** Records a follower's answer time. Call this before {@link Progress#acked}. */
     void acknowledges(Progress follower, long match) {
         if (match > follower.match() && follower.hasEntriesInFlight()) {
             times.add(follower.replica(), follower.unansweredNanos(context.now()));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The latest entries as they were sent, so that replicas that keep up are fed without reading. For the group's thread. */
+/** The leader's latest entries, so that replicas that keep up need no read from the log. For the group's thread. */
 final class TailCache {
     /** A chunk, and how many bytes were added before it. */
     private record Kept(EntryChunk chunk, long position) {}
@@ -42,7 +42,7 @@ final class TailCache {
         return Optional.ofNullable(byFirst.get(first)).map(Kept::chunk);
     }
 
-    /** The same, joined with as many of the next ones as fit into so many bytes. */
+    /** The chunk that begins at an index, joined with the following chunks that fit into {@code mostBytes}. */
     Optional<EntryChunk> joinedFrom(long first, long mostBytes) {
         List<EntryChunk> run = new ArrayList<>();
         long size = 0;
@@ -55,7 +55,7 @@ final class TailCache {
         return run.isEmpty() ? Optional.empty() : Optional.of(EntryChunk.joined(run));
     }
 
-    /** Bytes of the chunk that begins at an index and of all behind it; 0 when there is none. */
+    /** The bytes from the chunk that begins at an index to the cache's end; 0 when no chunk begins there. */
     long bytesFrom(long first) {
         Kept kept = byFirst.get(first);
         return kept == null ? 0 : added - kept.position();
@@ -66,7 +66,7 @@ final class TailCache {
         return added;
     }
 
-    /** Everybody has the entries up to an index. */
+    /** Drops the chunks that end at or before an index. */
     void dropUpTo(long index) {
         while (!chunks.isEmpty() && chunks.getFirst().last() <= index) {
             removeFirst();

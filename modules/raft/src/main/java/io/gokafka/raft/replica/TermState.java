@@ -6,13 +6,12 @@ import io.gokafka.api.storage.VoteStore;
 import java.util.Optional;
 
 /**
- * Term, vote and known leader. What is changed here is on disk when the call returns, so that nothing is done or said in a
- * term that might be forgotten.
+ * The current term, the vote and the known leader. A new term or vote is on disk when the call returns, so the replica never acts in a term that a
+ * crash could make it forget.
  *
- * <p>A replica whose store never had a vote is <em>blank</em>: it is new, or its disk was wiped, and then it may have voted
- * and acknowledged what it does not know any more. It takes part like a learner, and stores nothing here, until it has all
- * that could have been committed with its help ({@link #recovered}), or until a group that is new as a whole elects its
- * first leader.
+ * <p>A replica whose store never had a vote is <em>blank</em>. The replica is new, or its disk was wiped and it has forgotten its votes and
+ * acknowledgements. A blank replica acts like a learner and stores no vote. That ends when the replica has all entries that it may have helped to
+ * commit ({@link #recovered}), or when a new group elects its first leader.
  *
  * <p>For the group's thread.
  */
@@ -48,7 +47,7 @@ final class TermState {
         return blank;
     }
 
-    /** Gives the vote of a term that is not below this one. */
+    /** Votes for an organiser, in the current term or a later term. */
     void vote(long newTerm, BrokerId organizer) {
         if (newTerm < term
                 || (newTerm == term
@@ -69,8 +68,8 @@ final class TermState {
     }
 
     /**
-     * Follows, or becomes, the leader of a term that is not below this one. A vote that was not given goes to that leader:
-     * it must not help to elect another one in the same term.
+     * Sets the leader of the current term or a later term. An unused vote goes to that leader, so that the vote cannot help to elect a second leader
+     * in the term.
      */
     void follow(long newTerm, BrokerId newLeader) {
         if (newTerm < term

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>For the group's thread.
  */
 final class ThrottledCopy {
-    /** A follower that was slow for a while does not get all that it missed in one burst. Above the largest batch and its quarter. */
+    /** Caps the owed bytes, so that a follower that was slow gets no huge burst. More than 1.25 times the largest batch. */
     private static final long MOST_OWED_BYTES = 64 << 20;
 
     private final GroupContext context;
@@ -50,7 +50,7 @@ final class ThrottledCopy {
         endBeforeRead = context.logState().lastIndex();
         int most = context.settings().maxMessage();
         if (turn == null) {
-            // After any task the leader sends what it can.
+            // The empty task wakes the group: the leader sends after each batch of tasks.
             turn = throttle.ask(to, most, !hasSent, () -> context.mailbox().post(() -> {}));
         }
         int granted = turn.granted();
@@ -64,7 +64,7 @@ final class ThrottledCopy {
         return hasReachedEnd;
     }
 
-    /** Counts the message, and announces it to the receiver. Both arguments are 0 when what was read is not sent. */
+    /** Counts the message, and announces it to the receiver. Both arguments are 0 when the read entries are not sent. */
     void sending(int bytes, long lastIndex) {
         hasReachedEnd = lastIndex >= endBeforeRead;
         if (isForced) {

@@ -12,7 +12,7 @@ import java.util.Map;
  * <p>For the group's thread.
  */
 final class ThrottledFollowers {
-    /** A voter that answers but takes nothing, as its disk is full, shows only by a commit index that stands still. */
+    /** A voter with a full disk answers but accepts no entries. Only a commit index that stalls for this time reveals that. */
     private static final long STALL_NANOS = 2_000_000_000L;
 
     private final GroupContext context;

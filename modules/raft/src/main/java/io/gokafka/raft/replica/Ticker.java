@@ -3,7 +3,7 @@ package io.gokafka.raft.replica;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Looks again and again after what is under way, and rests when nothing is. For the group's thread. */
+/** Runs a periodic tick while work is pending, and no timer otherwise. For the group's thread. */
 final class Ticker {
     private static final Duration TICK = Duration.ofMillis(200);
 
@@ -15,18 +15,14 @@ final class Ticker {
     private final BooleanSupplier work;
     private boolean ticking;
 
-    /**
-     * Rests at first.
-     *
-     * @param work goes on with what is under way; says whether there is something
-     */
+    /** @param work drives retries and timeouts; returns whether work is still pending */
     Ticker(Timers timers, Mailbox mailbox, BooleanSupplier work) {
         this.timers = timers;
         this.mailbox = mailbox;
         this.work = work;
     }
 
-    /** Something waits for an answer: looks after it soon. */
+    /** Schedules a tick, unless one is scheduled. */
     void soon() {
         if (!ticking) {
             ticking = true;

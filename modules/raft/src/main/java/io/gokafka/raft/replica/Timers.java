@@ -2,9 +2,9 @@ package io.gokafka.raft.replica;
 
 import java.time.Duration;
 
-/** The clock of all groups of a broker. A group without business has no timer running. */
+/** The clock of all groups of a broker. An idle group has no timer running. */
 public interface Timers {
-    /** Time that only goes forward. */
+    /** Monotonic time in nanoseconds. */
     long nanos();
 
     /** The time of day, milliseconds since 1970, for timestamps only: it may jump. */

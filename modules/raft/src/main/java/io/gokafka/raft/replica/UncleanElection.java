@@ -22,20 +22,20 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a replica comes to lead without a majority, when an operator says that the others are lost for good. It asks around first: where
- * an election is possible none is needed, whoever can be reached must have answered, and the best log shall lead; of several the one with the
- * least id, so that two that are told at once do not both lead. Then it begins a term in which it is the only voter. For the group's thread.
+ * Lets a replica lead without a majority, when an operator declares the other replicas lost. The replica first sends a pre-vote to all reachable
+ * brokers. It refuses when a normal election is possible, or when a reachable replica has not answered. The replica with the most up-to-date log then
+ * begins a term as the only voter. The lowest id breaks a tie, so that two replicas that are told at once do not both lead. For the group's thread.
  */
 final class UncleanElection {
-    /** More than there were elections since this replica heard of the last one: the terms of those who are lost must not come again. */
+    /** How many terms are skipped. More than the elections that this replica can have missed, so that no term of a lost replica is used again. */
     private static final long UNKNOWN_TERMS = 1 << 16;
 
-    /** Whether a replica was made to lead alone after one term and before another, or in it. */
+    /** Whether an unclean election happened after term {@code before}, up to and including {@code term}. */
     static boolean isBetween(long before, long term) {
         return ReplicaGroup.wasLedAloneBetween(before, term);
     }
 
-    /** To whoever is asked; {@code needed} are those who may have a replica. */
+    /** One round of pre-votes. {@code needed} are the brokers that may have a replica, and so must answer. */
     private record Inquiry(
             long term,
             long begunAt,
@@ -56,7 +56,7 @@ final class UncleanElection {
         this.elections = elections;
     }
 
-    /** Asks everyone in reach, voter or not: a log may be from before the last change of voters. Who tells it again meanwhile gets the same answer. */
+    /** Asks all reachable brokers, voters or not, because a log may predate the last change of voters. A concurrent call gets the same result. */
     void lead(Collection<BrokerId> replicas, boolean acceptsLoss, CompletableFuture<BrokerId> done) {
         Inquiry now = inquiry;
         if (now == null) {
@@ -94,7 +94,7 @@ final class UncleanElection {
         }
     }
 
-    /** Nobody is asked any more. */
+    /** Fails the running inquiry. */
     void end(ConsensusException why) {
         Inquiry ended = inquiry;
         inquiry = null;
@@ -103,14 +103,14 @@ final class UncleanElection {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // whether it is still the inquiry, not whether it is an equal one
+    @SuppressWarnings("ReferenceEquality") // identity: whether the inquiry is still the current one
     private void conclude(Inquiry ending, boolean overdue) {
         if (inquiry == ending && (overdue || ending.responses().keySet().containsAll(ending.asked()))) {
             obstacle(ending)
                     .ifPresentOrElse(
                             why -> ending.done().completeExceptionally(new ConsensusException.Refused(why, null)),
                             () -> decide(ending));
-            inquiry = null; // only now: should the disk fail, the replica's end answers
+            inquiry = null; // last: if the disk fails before, end() completes the future
         }
     }
 
@@ -124,7 +124,7 @@ final class UncleanElection {
             return Optional.of("the group has a leader");
         }
         boolean isElecting =
-                context.termState().term() >= ending.term(); // since the question, which this replica answered first
+                context.termState().term() >= ending.term(); // a term has begun since the inquiry
         if (isElecting || canElect(ending)) {
             elections.retryLater();
             return Optional.of("enough replicas are there to elect a leader, which they do by themselves");
@@ -138,7 +138,7 @@ final class UncleanElection {
         }
         if (context.now() - ending.begunAt()
                 > 2 * context.settings().voteTimeout().toNanos()) {
-            // Whoever missed this replica meanwhile may lead by now.
+            // A replica that got no answer from this replica meanwhile may lead by now.
             return Optional.of("the replica was held up, and what it heard is old; try again");
         }
         return Optional.empty();

@@ -1,21 +1,21 @@
 package io.gokafka.raft.rules;
 
 /**
- * What a follower makes of a leader's claim that its log has an entry of a term at an index (Raft, section 5.3). Every
- * message of a leader makes the claim, also one without entries.
+ * A follower's consistency check: does its log have the leader's term at the leader's previous index (Raft, section 5.3)? Every AppendEntries is
+ * checked, also one without entries.
  */
 public sealed interface AppendCheck {
-    /** The logs are the same up to that entry. */
+    /** The logs are the same up to the previous index. */
     record Matches() implements AppendCheck {}
 
     /**
-     * They are not, or cannot be compared there.
+     * The logs differ at the previous index, or cannot be compared there.
      *
      * @param tryAt the index to compare next
      */
     record Differs(long tryAt) implements AppendCheck {}
 
-    /** They differ where this one is committed: the group has gone on without it. */
+    /** The logs differ at an index that the follower has committed: the group has gone on without this follower. */
     record Diverged() implements AppendCheck {}
 
     /** What the check needs to know of a log. */
@@ -34,12 +34,12 @@ public sealed interface AppendCheck {
     }
 
     /**
-     * Compares.
+     * Compares the follower's log with the leader's previous entry.
      *
      * @param log the follower's log
-     * @param commit its commit index: no elected leader's log differs up to there (Raft, section 5.4.3)
+     * @param commit the follower's commit index; no elected leader's log differs up to there (Raft, section 5.4.3)
      * @param prevIndex the index that the leader names
-     * @param prevTerm the term that it has there; -1 when its log begins later by now
+     * @param prevTerm the leader's term at {@code prevIndex}; -1 when the leader has dropped that entry
      */
     static AppendCheck of(LogView log, long commit, long prevIndex, long prevTerm) {
         if (prevIndex > log.lastIndex()) {
@@ -54,15 +54,12 @@ public sealed interface AppendCheck {
         if (prevIndex <= commit && prevTerm >= 0) {
             return new Diverged();
         }
-        // The whole term is left out at once: one round for each differing term, not for each entry.
+        // Skips the whole term: one round trip for each conflicting term, not for each entry.
         long beforeTerm = log.firstIndexOfTermAt(prevIndex) - 1;
         return new Differs(Math.max(commit, Math.min(prevIndex - 1, beforeTerm)));
     }
 
-    /**
-     * How far a follower may take its commit index: to what the leader has committed, but only within what it has compared
-     * with that leader's log.
-     */
+    /** The follower's new commit index: the leader's commit index, but no further than the logs are verified to match. */
     static long commitIndex(long commit, long leaderCommit, long verified) {
         return Math.max(commit, Math.min(leaderCommit, verified));
     }

@@ -10,8 +10,8 @@ public final class GroupView {
     private GroupView() {}
 
     /**
-     * The group's replicas that can be reached, the preferred first: whoever stands first organises elections. This replica is always
-     * among them, last when it is not one of the group's.
+     * The group's reachable replicas, the preferred first. The first member organises elections. This replica comes last when it is reachable but not
+     * among {@code replicas}.
      *
      * @param replicas the group's replicas, the preferred first
      * @param self this replica

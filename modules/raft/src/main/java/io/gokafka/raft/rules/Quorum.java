@@ -21,10 +21,7 @@ public final class Quorum {
         return count(voters, test) >= size(voters);
     }
 
-    /**
-     * Whether every majority has a voter that passes a test: without those that pass there is none. Half of an even number of voters is
-     * enough for that.
-     */
+    /** Whether every majority includes a voter that passes a test. Half of an even number of voters is enough for that. */
     public static boolean isBlocking(Collection<BrokerId> voters, Predicate<BrokerId> test) {
         return count(voters, test) >= voters.size() - size(voters) + 1;
     }
@@ -48,11 +45,11 @@ public final class Quorum {
     }
 
     /**
-     * The leader's new commit index: what a majority has durably, but nothing before an entry of the leader's own term is
-     * among it. Counting replicas of earlier terms' entries is not enough (Raft, section 5.4.2 and figure 8).
+     * The leader's new commit index: the highest index that a majority has durable, once that index is of the leader's own term. Counting replicas of
+     * earlier terms' entries is not enough (Raft, section 5.4.2 and figure 8).
      *
      * @param voters the voters in force
-     * @param durable up to which index each of them is known to have the leader's log on disk
+     * @param durable the index up to which each voter is known to have the leader's log on disk
      * @param termStart index of the first entry of the leader's term
      * @param commit the commit index so far
      */

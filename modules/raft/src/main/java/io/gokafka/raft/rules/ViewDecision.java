@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a change of the group's view calls for: the decision of JGroups-raft's {@code ELECTION}, as a pure function (a test compares
- * the two). The first of the view organises elections. When the majority is lost is told once, when it is lost.
+ * The reaction to a change of the group's view. This is the decision of JGroups-raft's {@code ELECTION} as a pure function; a test compares the two.
+ * The view's first member organises elections. The loss of the majority is reported once.
  */
 public enum ViewDecision {
-    /** All goes on as it is. */
+    /** No action is needed. */
     NOTHING,
     /** This replica should hold an election. */
     ELECT,
@@ -20,22 +20,22 @@ public enum ViewDecision {
      * A member of a view.
      *
      * @param broker the broker
-     * @param incarnation tells one start of it from the next
+     * @param incarnation identifies one start of the broker
      */
     public record Member(BrokerId broker, Object incarnation) {}
 
     /**
-     * The replica that judges.
+     * The replica that decides.
      *
-     * @param self as which member it is in views
+     * @param self the replica's incarnation in views
      * @param voters the voters in force
-     * @param leads whether it leads
-     * @param leader the incarnation of the leader that it knows
+     * @param leads whether the replica leads
+     * @param leader the incarnation of the known leader
      */
     public record Judge(Object self, List<BrokerId> voters, boolean leads, Optional<Object> leader) {}
 
     /**
-     * Judges.
+     * Decides how to react to a new view.
      *
      * @param before the view so far, in the order of preference; empty before the first
      * @param now the new view
@@ -53,13 +53,13 @@ public enum ViewDecision {
         return isDue && isFirst(now, judge) ? ELECT : NOTHING;
     }
 
-    /** Whether another is first now, and there is nobody who leads. */
+    /** Whether the view has a new first member, no known leader, and at least as many members as a majority. */
     private static boolean isOrphaned(Optional<List<Member>> before, List<Member> now, Judge judge) {
         boolean newFirst = before.isEmpty() || !first(before.get()).equals(first(now));
         return newFirst && !judge.leads() && judge.leader().isEmpty() && now.size() >= Quorum.size(judge.voters());
     }
 
-    /** No streams here: all groups of a broker judge each view. */
+    /** Uses no stream, because all groups of a broker run this for each view. */
     private static int votersIn(List<Member> view, Judge judge) {
         int voters = 0;
         for (Member member : view) {

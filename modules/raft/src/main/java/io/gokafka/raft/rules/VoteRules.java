@@ -9,44 +9,43 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The rules of an election. As in JGroups-raft's {@code ELECTION}, one replica organises it: it collects the votes of a
- * majority for a new term and names as leader the voter among them whose log is most up to date. A voter votes for one
- * organiser a term, and an organiser names one leader, so a term has at most one leader; the leader's log is at least as up
- * to date as those of a majority, so it has all that is committed.
+ * The rules of an election. As in JGroups-raft's {@code ELECTION}, one replica organises the election. The organiser collects a majority of votes for
+ * a new term, and names the voter with the most up-to-date log as leader. A voter votes for one organiser a term, and an organiser names one leader,
+ * so a term has at most one leader. The leader's log is at least as up to date as a majority's logs, so the leader has all committed entries.
  */
 public final class VoteRules {
     private VoteRules() {}
 
-    /** What an organiser wants to know. */
+    /** The kind of a vote request. */
     public enum Kind {
         /** Whether a vote would be given; nothing changes (Raft dissertation, section 9.6, pre-vote). */
         PRE_VOTE,
         /** A vote. */
         VOTE,
-        /** A vote in a group that is new, so that replicas that remember nothing may give theirs. */
+        /** A vote in a new group, in which blank replicas may vote too. */
         FIRST_VOTE
     }
 
     /** A voter's answer. */
     public enum Verdict {
-        /** The vote, or the promise of it. */
+        /** The vote is granted; for a pre-vote, the vote would be granted. */
         GRANTED,
-        /** No: it knows a leader that it can reach. */
+        /** Refused: the voter can reach a leader. */
         LED,
-        /** No: its term is higher, or its vote of the term is given. */
+        /** Refused: the voter has a higher term, or its vote of the term is used. Also for a first vote, when the voter has entries. */
         STALE,
-        /** No: it remembers nothing (a new or wiped store), so it might have voted or acknowledged otherwise before. */
+        /** Refused: the voter's store is new or wiped, so the voter may have forgotten votes and acknowledgements. */
         BLANK
     }
 
     /**
-     * A voter as it stands when it is asked.
+     * A voter's state when a request arrives.
      *
-     * @param term its term
-     * @param votedFor the organiser that has its vote of that term
-     * @param liveLeader the leader of that term, if it knows one that it can reach
-     * @param blank whether it remembers nothing
-     * @param end the end of its log
+     * @param term the voter's current term
+     * @param votedFor the organiser that has the vote of that term
+     * @param liveLeader the leader of that term, if known and reachable
+     * @param blank whether the voter may have forgotten votes and acknowledgements
+     * @param end the end of the voter's log
      */
     public record Voter(
             long term, Optional<BrokerId> votedFor, Optional<BrokerId> liveLeader, boolean blank, LogEnd end) {}
@@ -54,9 +53,9 @@ public final class VoteRules {
     /**
      * What a voter answered.
      *
-     * @param verdict its verdict
-     * @param end the end of its log
-     * @param voters the group's voters by its log
+     * @param verdict whether the vote is granted, or why not
+     * @param end the end of the voter's log
+     * @param voters the group's voters according to that log
      */
     public record Answer(Verdict verdict, LogEnd end, List<BrokerId> voters) {
         private boolean isBlankAndEmpty() {
@@ -69,9 +68,9 @@ public final class VoteRules {
     }
 
     /**
-     * What a voter answers. Whether it is one, the organiser's log says: by its own it may not be any more, or not yet, and
-     * still be needed until that change is committed (Raft dissertation, section 4.2.2). A term is only entered when the vote is given. A leader that asks is about to hand over or to
-     * begin a new term itself: that its own term is alive is no reason to refuse it.
+     * Decides a voter's answer. The organiser's log decides whether this replica is a voter. The replica's own log may be out of date, and a removed
+     * voter is needed until the change is committed (Raft dissertation, section 4.2.2). Only a granted vote enters the new term. A live leader's own
+     * request is not refused as {@code LED}: that leader is handing over, or beginning a new term.
      */
     public static Verdict answer(Voter self, Kind kind, long term, BrokerId organizer) {
         if (self.liveLeader().filter(l -> !l.equals(organizer)).isPresent()) {
@@ -89,18 +88,18 @@ public final class VoteRules {
     private static boolean mayVote(Voter self, long term, BrokerId organizer) {
         boolean otherHasVote = self.votedFor().filter(v -> !v.equals(organizer)).isPresent();
         if (term == self.term() && self.end().term() == term) {
-            return false; // the term had its leader: whoever asks does so a second time
+            return false; // the term had a leader already, so the request is a repetition
         }
         return term > self.term()
                 || (term == self.term() && !otherHasVote && self.liveLeader().isEmpty());
     }
 
     /**
-     * How a group without a leader goes on after asking around.
+     * Decides the next step after a pre-vote.
      *
      * @param voters the voters as the organiser's log has them
      * @param answers the answers, the organiser's own among them
-     * @return the kind of vote to ask for; nothing when it would be in vain
+     * @return the kind of vote to request; empty when an election cannot succeed
      */
     public static Optional<Kind> afterProbe(List<BrokerId> voters, Map<BrokerId, Answer> answers) {
         List<Answer> ofVoters = new ArrayList<>(voters.size());
@@ -119,9 +118,9 @@ public final class VoteRules {
     }
 
     /**
-     * Whether the group never had an entry: a majority remembers nothing and nobody who answered remembers anything, or all
-     * have answered and none has an entry (some remember a first election that came to nothing). A voter that lost its disk
-     * looks like a new one; as long as only a minority did, someone in either case has entries and says so.
+     * Whether the group never had an entry. Either a majority has answered, and all answers are blank and empty. Or all voters have answered, and
+     * none has an entry (some may remember a failed first election). A voter that lost its disk looks new. While only a minority lost disks, some
+     * voter has entries and says so in both cases.
      */
     private static boolean isNew(List<BrokerId> voters, List<Answer> ofVoters) {
         boolean nobodyRemembers = ofVoters.size() >= Quorum.size(voters);
@@ -134,11 +133,11 @@ public final class VoteRules {
     }
 
     /**
-     * The leader that a round of votes yields: the voter with the most up to date log, among equals the most preferred, as
-     * though it had collected the votes itself (Raft, section 5.4.1). The majority is one of the voters by <em>its</em> log:
-     * the organiser's may be from before a change, and majorities of sets further apart need not overlap.
+     * The winner of a round: the voter with the most up-to-date log, as if that voter had collected the votes (Raft, section 5.4.1). The most
+     * preferred voter wins a tie. The majority is counted among the voters in the <em>winner's</em> log. The organiser's log may predate changes of
+     * voters, and majorities of sets that are several changes apart need not overlap.
      *
-     * @param answers what was answered; only votes are looked at
+     * @param answers the answers; only granted votes count
      * @return the leader; nothing without a majority
      */
     public static Optional<BrokerId> leader(Map<BrokerId, Answer> answers) {
@@ -171,7 +170,7 @@ public final class VoteRules {
         return Optional.empty();
     }
 
-    /** As {@link #leader}, but with a wish that is granted when no vote speaks against it. */
+    /** Like {@link #leader}, but {@code wished} wins when it has voted, and its log end and voters equal the winner's. */
     public static Optional<BrokerId> leader(Map<BrokerId, Answer> answers, BrokerId wished) {
         Optional<BrokerId> leader = leader(answers);
         Answer ofWished = answers.get(wished);

@@ -7,9 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The way from one set of voters to another, by steps whose majorities overlap: one voter at a time (Raft dissertation,
- * section 4.1). Additions come first, so that the group never tolerates fewer faults than before or after; the leader's own
- * removal comes last.
+ * Plans a change of voters as steps of one voter each, so that consecutive majorities overlap (Raft dissertation, section 4.1). Additions come first,
+ * so that the group never tolerates fewer faults than before or after. The leader's own removal comes last.
  */
 public final class VotersPlan {
     private VotersPlan() {}
@@ -20,7 +19,7 @@ public final class VotersPlan {
      * @param current the voters in force
      * @param target the voters wanted
      * @param leader the leader
-     * @param ready who has the log and can count at once: added before others
+     * @param ready whether a broker has caught up; such brokers are added first
      * @return the voters after the step; empty when there is nothing left to do
      */
     public static Optional<List<BrokerId>> next(
