@@ -1,7 +1,7 @@
 package io.gokafka.broker.disk;
 
 import io.gokafka.api.request.DescribeUsage;
-import io.gokafka.broker.partition.Room;
+import io.gokafka.broker.partition.FreeSpace;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.FileStore;
@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>Threading: safe for use by several threads.
  */
-public final class DiskSpace implements Room {
+public final class DiskSpace implements FreeSpace {
     private static final System.Logger LOG = System.getLogger(DiskSpace.class.getName());
 
     /** Of a small disk, no more than this part is reserved. */
@@ -113,24 +113,24 @@ public final class DiskSpace implements Room {
     }
 
     @Override
-    public boolean isThere() {
+    public boolean hasFreeSpace() {
         return !low;
     }
 
     @Override
-    public boolean takes(int bytes) {
+    public boolean allowsLeaderAppend(int bytes) {
         count(bytes);
         return !low;
     }
 
     @Override
-    public boolean follows(int bytes) {
+    public boolean allowsFollowerAppend(int bytes) {
         count(bytes);
         return !low || usable >= reserve / 2;
     }
 
     @Override
-    public boolean copies(int bytes) {
+    public boolean allowsLearnerAppend(int bytes) {
         count(bytes);
         return !low && usable - bytes >= 2 * reserve;
     }

@@ -35,13 +35,13 @@ final class CompactionLook {
     List<Partition> pass() {
         Map<PartitionKey, Compaction> compacted = hosted.compacted();
         seen.keySet().retainAll(compacted.keySet());
-        List<Partition> stirred = new ArrayList<>();
+        List<Partition> changed = new ArrayList<>();
         compacted.forEach((key, config) -> {
             if (hosted.find(key).orElse(null) instanceof Partition partition && look(key, partition, config)) {
-                stirred.add(partition);
+                changed.add(partition);
             }
         });
-        return stirred;
+        return changed;
     }
 
     /** A partition that is closing, or whose group is changing, is checked again in the next pass. */
@@ -49,8 +49,8 @@ final class CompactionLook {
         try {
             PartitionLog log = partition.replica().log();
             Seen now = new Seen(partition.replica().commitIndex(), log.compactedIndex(), config);
-            boolean isStirred = !now.equals(seen.put(key, now));
-            if (isStirred || (dependsOnTime(config) && hasSealed(log, now.compacted()))) {
+            boolean hasChanged = !now.equals(seen.put(key, now));
+            if (hasChanged || (dependsOnTime(config) && hasSealed(log, now.compacted()))) {
                 HostedPartitions.maintain(partition);
                 return true;
             }

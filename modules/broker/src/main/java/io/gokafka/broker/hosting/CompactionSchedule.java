@@ -36,7 +36,7 @@ public final class CompactionSchedule implements AutoCloseable {
     private final MemoryBudget keys;
     private final ReentrantLock passing = new ReentrantLock();
     private final Worker worker;
-    private List<Partition> stirred = List.of();
+    private List<Partition> changed = List.of();
     private int looksLeft;
     private long due = System.nanoTime();
     private volatile boolean closed;
@@ -67,13 +67,13 @@ public final class CompactionSchedule implements AutoCloseable {
         try {
             if (System.nanoTime() - due >= 0) {
                 due = System.nanoTime() + interval.toNanos();
-                stirred = look.pass();
+                changed = look.pass();
                 looksLeft = LOOKS_SOON;
                 compact(hosted.all());
-            } else if (!stirred.isEmpty()) {
-                compact(stirred);
+            } else if (!changed.isEmpty()) {
+                compact(changed);
                 looksLeft--;
-                stirred = looksLeft > 0 ? stirred : List.of();
+                changed = looksLeft > 0 ? changed : List.of();
             }
         } finally {
             passing.unlock();

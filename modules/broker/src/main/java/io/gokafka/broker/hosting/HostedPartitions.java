@@ -27,7 +27,7 @@ public final class HostedPartitions {
     private final Absences absences = new Absences();
     private final ReplicaReports reports = new ReplicaReports(absences);
     private final Arrivals arrivals = new Arrivals();
-    private final Stirred stirred = new Stirred();
+    private final ChangedPartitions changedPartitions = new ChangedPartitions();
 
     private volatile boolean lookedAt;
 
@@ -89,8 +89,8 @@ public final class HostedPartitions {
     }
 
     /** The partitions whose replicas have changed. */
-    Stirred stirred() {
-        return stirred;
+    ChangedPartitions changedPartitions() {
+        return changedPartitions;
     }
 
     /** Whether a partition that is not open may be opened later: at a start partitions are opened one by one, and a shortage delays the opening. */

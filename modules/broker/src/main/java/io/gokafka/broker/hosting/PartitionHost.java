@@ -6,12 +6,12 @@ import io.gokafka.api.TopicNames;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.Storage;
-import io.gokafka.broker.hosting.Troubles.Remedy;
+import io.gokafka.broker.hosting.ReplicaFaults.Remedy;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.HostedPartition;
-import io.gokafka.broker.partition.Room;
 import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.topic.TopicConfig;
@@ -49,7 +49,7 @@ public final class PartitionHost implements AutoCloseable {
     private final HostedPartitions hosted;
     private final Repairs repairs;
     private final GroupTies ties;
-    private final Troubles troubles;
+    private final ReplicaFaults faults;
     private final PartitionOpening opening;
     private final Agenda agenda = new Agenda();
     private final VotersAlignment voters = new VotersAlignment(this::changed);
@@ -70,7 +70,7 @@ public final class PartitionHost implements AutoCloseable {
      * Starts the worker, which applies the current metadata at once.
      *
      * @param repairs repairs the broker's damaged logs
-     * @param room tells whether replicas that a full disk has stopped can go on
+     * @param freeSpace tells whether replicas that a full disk has stopped can go on
      */
     public PartitionHost(
             BrokerId self,
@@ -80,7 +80,7 @@ public final class PartitionHost implements AutoCloseable {
             PartitionFactory factory,
             HostedPartitions hosted,
             Repairs repairs,
-            Room room,
+            FreeSpace freeSpace,
             PartitionLeaders leaders) {
         this.self = self;
         this.metadata = metadata;
@@ -89,7 +89,7 @@ public final class PartitionHost implements AutoCloseable {
         this.hosted = hosted;
         this.repairs = repairs;
         this.ties = new GroupTies(self, storage.list());
-        this.troubles = new Troubles(self, metadata, ties, repairs, room, hosted.absences());
+        this.faults = new ReplicaFaults(self, metadata, ties, repairs, freeSpace, hosted.absences());
         this.opening = new PartitionOpening(metadata, consensus, factory, hosted, this::stopped, agenda::touch);
         this.worker = Worker.of("partition-host", INTERVAL, this::pass);
         this.jobs = new PartitionJobs(this::mostJobs, worker::wake);
@@ -216,14 +216,14 @@ public final class PartitionHost implements AutoCloseable {
         ClusterImage.Topic topic = image.topic(key.topic()).orElse(null);
         HostedPartition partition = hosted.find(key).orElse(null);
         if (topic == null) {
-            troubles.forget(key);
+            faults.forget(key);
             return partition == null
                     || remove(key, partition, () -> image.deletedTopics().contains(key.topic()));
         }
         List<BrokerId> replicas = topic.replicas(key.partition());
         if (partition == null) {
             boolean isWanted = replicas.contains(self) || ties.mayBind(image, topic, key.partition());
-            return !isWanted || troubles.isBroken(key) || open(topic, key, Optional.empty(), () -> mayBeNew(key));
+            return !isWanted || faults.isBroken(key) || open(topic, key, Optional.empty(), () -> mayBeNew(key));
         }
         if (image.leaders().containsKey(key)) {
             partition.replica().begun();
@@ -242,7 +242,7 @@ public final class PartitionHost implements AutoCloseable {
         }
         Optional<Throwable> fault = partition.replica().fault();
         if (fault.isPresent()) {
-            return troubles.isBroken(key) || recover(topic, key, partition, fault.get());
+            return faults.isBroken(key) || recover(topic, key, partition, fault.get());
         }
         configure(key, partition, topic);
         return voters.align(key, partition.replica(), replicas, image.balance()) && replicas.contains(self);
@@ -253,7 +253,7 @@ public final class PartitionHost implements AutoCloseable {
      * elected since, and the broker may have lost its logs.
      */
     private boolean mayBeNew(PartitionKey key) {
-        return !troubles.isLost(key)
+        return !faults.isLost(key)
                 && metadata.isOfThisLife()
                 && !metadata.image().leaders().containsKey(key);
     }
@@ -262,7 +262,7 @@ public final class PartitionHost implements AutoCloseable {
     private boolean open(
             ClusterImage.Topic topic, PartitionKey key, Optional<HostedPartition> stopped, BooleanSupplier mayBeNew) {
         boolean isStored = ties.isStored(ClusterImage.logId(topic, key.partition()));
-        troubles.opening(key, isStored);
+        faults.opening(key, isStored);
         if (!isStored && stopped.isEmpty()) {
             creations.queued(key);
         }
@@ -279,7 +279,7 @@ public final class PartitionHost implements AutoCloseable {
     /** Sets the log aside, and opens an empty log. Acknowledged records are lost here, so the replica must not take the group for new. */
     private boolean openAnew(
             ClusterImage.Topic topic, PartitionKey key, Optional<HostedPartition> stopped, Throwable damage) {
-        troubles.lose(key);
+        faults.markLost(key);
         Runnable job = () -> {
             repairs.setAside(ClusterImage.logId(topic, key.partition()), damage);
             opening.open(topic, key, () -> false);
@@ -313,7 +313,7 @@ public final class PartitionHost implements AutoCloseable {
             ClusterImage.Topic topic, PartitionKey key, Optional<RuntimeException> failure, boolean isAnew) {
         creations.ended(key);
         if (failure.isPresent()) {
-            if (troubles.afterOpening(topic, key, failure.get(), isAnew) == Remedy.BEGIN_ANEW) {
+            if (faults.afterOpening(topic, key, failure.get(), isAnew) == Remedy.BEGIN_ANEW) {
                 openAnew(topic, key, Optional.empty(), failure.get());
             }
             hosted.arrivals().arrived(key); // ends the waits for the partition
@@ -322,7 +322,7 @@ public final class PartitionHost implements AutoCloseable {
             configured.remove(key); // the defaults may have changed while the partition was opened
             hosted.configured(key, factory.configOf(topic));
             ties.opened(ClusterImage.logId(topic, key.partition()));
-            troubles.areOver(key);
+            faults.clear(key);
             agenda.touch(key);
         }
     }
@@ -330,7 +330,7 @@ public final class PartitionHost implements AutoCloseable {
     /** Handles a replica that has stopped: because of a damaged log, because of a shortage, or for good. */
     private boolean recover(ClusterImage.Topic topic, PartitionKey key, HostedPartition stopped, Throwable fault) {
         long lastTerm = stopped.replica().log().bounds().lastTerm();
-        return switch (troubles.afterFault(topic, key, fault, lastTerm)) {
+        return switch (faults.afterFault(topic, key, fault, lastTerm)) {
             case WAIT -> false;
             case NONE -> true;
             case BEGIN_ANEW -> openAnew(topic, key, Optional.of(stopped), fault);
@@ -364,7 +364,7 @@ public final class PartitionHost implements AutoCloseable {
 
     /** @param isProven whether the log may be deleted; asked after the replica is closed. Otherwise the log stays, and is checked again */
     private boolean remove(PartitionKey key, HostedPartition partition, BooleanSupplier isProven) {
-        troubles.forget(key);
+        faults.forget(key);
         releases.forget(key);
         hosted.remove(key);
         configured.remove(key);

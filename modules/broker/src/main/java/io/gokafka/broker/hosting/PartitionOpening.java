@@ -67,7 +67,7 @@ final class PartitionOpening {
                 replica.begun();
             }
             hosted.add(key, partition);
-            replica.addListener(hosted.stirred().of(key));
+            replica.addListener(hosted.changedPartitions().listenerFor(key));
             replica.addFaultListener(fault -> onFault.accept(key, fault));
             replica.addRoleListener(role -> {
                 if (role.leader().isPresent()) {

@@ -80,14 +80,14 @@ public final class ReplicaWatch implements AutoCloseable {
     private void pass() {
         ClusterImage image = metadata.image(); // before the roles are read, so that the image's terms have begun
         followMembers(image);
-        Set<PartitionKey> stirred = hosted.stirred().take();
+        Set<PartitionKey> changed = hosted.changedPartitions().take();
         if (looksAtAll.getAndSet(false)) {
-            stirred.addAll(hosted.keys());
+            changed.addAll(hosted.keys());
         }
-        stirred.addAll(followers.unsettled());
-        stirred.addAll(withoutLeader);
+        changed.addAll(followers.unsettled());
+        changed.addAll(withoutLeader);
         long now = System.nanoTime();
-        stirred.forEach(key -> look(key, image, now));
+        changed.forEach(key -> look(key, image, now));
     }
 
     private void look(PartitionKey key, ClusterImage image, long now) {

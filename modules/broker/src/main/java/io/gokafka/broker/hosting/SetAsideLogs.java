@@ -3,8 +3,8 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.Replica;
-import io.gokafka.broker.partition.Room;
 import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -40,14 +40,14 @@ public final class SetAsideLogs {
 
     private final Storage storage;
     private final Supplier<Collection<Replica>> replicas;
-    private final Room room;
+    private final FreeSpace freeSpace;
     private final InstantSource clock;
     private final Map<Replica, Instant> wholeSince = new HashMap<>();
 
-    SetAsideLogs(Storage storage, Supplier<Collection<Replica>> replicas, Room room, InstantSource clock) {
+    SetAsideLogs(Storage storage, Supplier<Collection<Replica>> replicas, FreeSpace freeSpace, InstantSource clock) {
         this.storage = storage;
         this.replicas = replicas;
-        this.room = room;
+        this.freeSpace = freeSpace;
         this.clock = clock;
     }
 
@@ -56,8 +56,8 @@ public final class SetAsideLogs {
      *
      * @param replicas the replicas that are open now
      */
-    public static Worker start(Storage storage, Supplier<Collection<Replica>> replicas, Room room) {
-        SetAsideLogs logs = new SetAsideLogs(storage, replicas, room, InstantSource.system());
+    public static Worker start(Storage storage, Supplier<Collection<Replica>> replicas, FreeSpace freeSpace) {
+        SetAsideLogs logs = new SetAsideLogs(storage, replicas, freeSpace, InstantSource.system());
         return Worker.start("set-aside-logs", INTERVAL, logs::pass);
     }
 
@@ -81,14 +81,14 @@ public final class SetAsideLogs {
         if (anew.whole()
                 && !wholeSince.computeIfAbsent(anew.replica(), whole -> now).isAfter(now.minus(KEPT))) {
             discard(anew, "the replica has been whole again for " + KEPT.toHours() + " hours");
-        } else if (isShort(room)) {
+        } else if (isShort(freeSpace)) {
             discard(anew, "the disk is full, and the group has a leader, from which this replica gets everything");
         }
     }
 
     /** Whether the disk is still below its reserve. Queries the disk, because the last deletion may have freed enough. */
-    static boolean isShort(Room room) {
-        return !room.isThere() && !room.leavesReserve(0);
+    static boolean isShort(FreeSpace freeSpace) {
+        return !freeSpace.hasFreeSpace() && !freeSpace.leavesReserve(0);
     }
 
     static boolean isWhole(Replica replica) {

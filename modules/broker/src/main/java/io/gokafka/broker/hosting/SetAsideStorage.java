@@ -1,8 +1,8 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.broker.offline.Folders;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.Replica;
-import io.gokafka.broker.partition.Room;
 import io.gokafka.broker.thread.Worker;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -35,16 +35,20 @@ public final class SetAsideStorage {
     private final Path place;
     private final Supplier<Collection<Replica>> replicas;
     private final BooleanSupplier all;
-    private final Room room;
+    private final FreeSpace freeSpace;
     private final InstantSource clock;
     private @Nullable Instant wholeSince;
 
     SetAsideStorage(
-            Path place, Supplier<Collection<Replica>> replicas, BooleanSupplier all, Room room, InstantSource clock) {
+            Path place,
+            Supplier<Collection<Replica>> replicas,
+            BooleanSupplier all,
+            FreeSpace freeSpace,
+            InstantSource clock) {
         this.place = place;
         this.replicas = replicas;
         this.all = all;
-        this.room = room;
+        this.freeSpace = freeSpace;
         this.clock = clock;
     }
 
@@ -55,8 +59,9 @@ public final class SetAsideStorage {
      * @param replicas the replicas that are open now
      * @param all whether all replicas that are assigned to this broker are open
      */
-    public static Worker start(Path place, Supplier<Collection<Replica>> replicas, BooleanSupplier all, Room room) {
-        SetAsideStorage storage = new SetAsideStorage(place, replicas, all, room, InstantSource.system());
+    public static Worker start(
+            Path place, Supplier<Collection<Replica>> replicas, BooleanSupplier all, FreeSpace freeSpace) {
+        SetAsideStorage storage = new SetAsideStorage(place, replicas, all, freeSpace, InstantSource.system());
         return Worker.start("set-aside-storage", INTERVAL, storage::pass);
     }
 
@@ -84,7 +89,7 @@ public final class SetAsideStorage {
         }
         if (wholeSince != null && !wholeSince.isAfter(now.minus(SetAsideLogs.KEPT))) {
             delete("all replicas have been whole again for " + SetAsideLogs.KEPT.toHours() + " hours");
-        } else if (led && SetAsideLogs.isShort(room) && isOlderThanAnHour(now)) {
+        } else if (led && SetAsideLogs.isShort(freeSpace) && isOlderThanAnHour(now)) {
             delete("the disk is full, and each partition has a leader, from which this broker gets everything");
         }
     }

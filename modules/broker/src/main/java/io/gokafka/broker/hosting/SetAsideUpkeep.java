@@ -45,8 +45,9 @@ public record SetAsideUpkeep(
      */
     public void pass(boolean isCurrent) {
         // Cut records need no new space, so only a full disk lowers the bound.
-        long bound =
-                space.isThere() ? maxBytes : Math.min(maxBytes, space.figures().total() / DISK_PART);
+        long bound = space.hasFreeSpace()
+                ? maxBytes
+                : Math.min(maxBytes, space.figures().total() / DISK_PART);
         for (Item item : beyondBounds(folder.list(), bound, clock.instant())) {
             folder.delete(item);
             LOG.log(

@@ -27,7 +27,7 @@ final class Dispatcher extends Handler.Abstract {
     public boolean handle(Request request, Response response, Callback done) {
         Exchange exchange = new Exchange(request, response, done, bodies);
         Optional<HttpAnswer> ready = request.getHeaders().size() > HttpLimits.MAX_HEADERS
-                ? Optional.of(Refusals.largeHead())
+                ? Optional.of(JettyErrorHandler.largeHead())
                 : exchange.answerAtOnce(handler);
         if (ready.isPresent() && !exchange.hasBody()) {
             // Through the queue, so that a connection with many pipelined probes takes turns with the others.

@@ -61,7 +61,7 @@ final class JettyServer implements HttpServer {
         Server server = new Server(threads(), new ScheduledExecutorScheduler("http-timer", true), buffers());
         Dispatcher dispatcher = new Dispatcher(handler);
         server.setHandler(dispatcher);
-        server.setErrorHandler(new Refusals(handler));
+        server.setErrorHandler(new JettyErrorHandler(handler));
         GuardedConnector connector =
                 new GuardedConnector(server, HttpLimits.ofPort(handler.setting()), security, protocols(security));
         server.addConnector(connector);

@@ -5,7 +5,7 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.storage.Shortage;
 import io.gokafka.broker.hosting.Repairs;
 import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.partition.Room;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -29,7 +29,7 @@ final class MetadataRepair implements AutoCloseable {
     private final ClusterMetadata metadata;
     private final Supplier<List<BrokerId>> voters;
     private final Repairs repairs;
-    private final Room room;
+    private final FreeSpace freeSpace;
     private final Consumer<Throwable> giveUp;
     private final Worker worker;
 
@@ -46,13 +46,13 @@ final class MetadataRepair implements AutoCloseable {
             Supplier<List<BrokerId>> voters,
             boolean begun,
             Repairs repairs,
-            Room room,
+            FreeSpace freeSpace,
             Consumer<Throwable> giveUp) {
         this.self = self;
         this.metadata = metadata;
         this.voters = voters;
         this.repairs = repairs;
-        this.room = room;
+        this.freeSpace = freeSpace;
         this.giveUp = giveUp;
         open(!begun);
         this.worker = Worker.start("metadata-repair", INTERVAL, this::pass);
@@ -95,7 +95,7 @@ final class MetadataRepair implements AutoCloseable {
     private void recover(Throwable fault) {
         Optional<Shortage> shortage = Shortage.of(fault);
         if (shortage.isPresent()) {
-            if (shortage.get() != Shortage.SPACE || room.isThere()) {
+            if (shortage.get() != Shortage.SPACE || freeSpace.hasFreeSpace()) {
                 reopenAsItIs();
             }
         } else if (repairs.allows(LogId.CLUSTER, others(self, voters.get()), fault)) {

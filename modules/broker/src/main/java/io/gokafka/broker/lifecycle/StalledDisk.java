@@ -51,7 +51,7 @@ final class StalledDisk implements AutoCloseable {
     /** Takes what the disk's probe has found. */
     void onState(DiskState probed) {
         DiskStates disks = kernel.directory().disks();
-        DiskState state = probed == DiskState.STALLED || kernel.space().isThere() ? probed : DiskState.FULL;
+        DiskState state = probed == DiskState.STALLED || kernel.space().hasFreeSpace() ? probed : DiskState.FULL;
         if (disks.of(kernel.self()) != state) {
             disks.set(kernel.self(), state);
             worker.wake();

@@ -181,7 +181,9 @@ final class Compaction {
             LogCleaner cleaner = new LogCleaner(
                     log,
                     new LogCleaner.Limits(keyBytes, segmentBytes, this::leavesReserve),
-                    () -> closed || stopped.getAsBoolean() || !services.room().isThere());
+                    () -> closed
+                            || stopped.getAsBoolean()
+                            || !services.freeSpace().hasFreeSpace());
             if (!cleaner.hasSpace(to)) {
                 return false;
             }
@@ -208,7 +210,7 @@ final class Compaction {
 
     /** Compaction can wait, so it must not use the disk's reserve. Logs once when the wait begins, and once when it ends. */
     private boolean leavesReserve(long bytes) {
-        boolean leaves = services.room().leavesReserve(bytes);
+        boolean leaves = services.freeSpace().leavesReserve(bytes);
         if (leaves == waitsForSpace) {
             waitsForSpace = !leaves;
             LOG.log(

@@ -132,7 +132,7 @@ public final class CopySession implements AutoCloseable {
     }
 
     private void requireRoom(RecordBatch batch) {
-        if (!services.room().takes(batch.sizeInBytes())) {
+        if (!services.freeSpace().allowsLeaderAppend(batch.sizeInBytes())) {
             throw end(
                     ErrorCode.DISK_FULL,
                     "the disk of the partition's leader is full; copying goes on when there is space");

@@ -72,7 +72,7 @@ final class NextRecord {
         if (!entry.hasRecords() || from <= entry.baseOffset()) {
             return entry.hasRecords();
         }
-        return Unfolding.reading(entry, () -> readAndSearch(entry, from));
+        return Decompression.readEntry(entry, () -> readAndSearch(entry, from));
     }
 
     private boolean readAndSearch(EntryPosition entry, long from) {
@@ -88,7 +88,7 @@ final class NextRecord {
             return true; // compaction has removed no record
         }
         try {
-            return Unfolding.of(batch, records -> {
+            return Decompression.withRecords(batch, records -> {
                 long last = -1;
                 for (RawRecord record : records) {
                     last = record.offset();

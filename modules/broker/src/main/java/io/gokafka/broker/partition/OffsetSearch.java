@@ -135,7 +135,7 @@ final class OffsetSearch {
         if (!entry.hasRecords() || entry.maxTimestamp() < timestamp || entry.nextOffset() <= logStart.getAsLong()) {
             return Optional.empty();
         }
-        return Unfolding.reading(entry, () -> readAndSearch(entry, timestamp));
+        return Decompression.readEntry(entry, () -> readAndSearch(entry, timestamp));
     }
 
     private Optional<ListOffsets.Result> readAndSearch(EntryPosition entry, long timestamp) {
@@ -151,7 +151,7 @@ final class OffsetSearch {
             return Optional.of(result(Math.max(start, batch.baseOffset()), batch.maxTimestamp(), batch));
         }
         try {
-            return Unfolding.of(batch, records -> firstOf(records, batch, timestamp, start));
+            return Decompression.withRecords(batch, records -> firstOf(records, batch, timestamp, start));
         } catch (InvalidBatchException e) {
             return Optional.of(unread(batch, timestamp, start));
         }

@@ -97,7 +97,7 @@ public final class Partition implements HostedPartition {
                     services.background());
             StateTracker tracker = new StateTracker(store.log(), store.snapshots(), services.clock(), saver, budget);
             Replica replica = Replica.create(
-                    id, SimpleReplicaStore.withLog(store, new ObservedLog(store.log(), tracker)), services.room());
+                    id, SimpleReplicaStore.withLog(store, new ObservedLog(store.log(), tracker)), services.freeSpace());
             made[0] = new Observation(replica, tracker, new LogTrim(replica, tracker));
             return made[0];
         }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * @param reachable the brokers that are reachable now, this one included
  * @param producerExpiration after how long a silent producer is forgotten
  * @param background runs background tasks and timeouts
- * @param room whether the disk has space
+ * @param freeSpace whether the disk has space
  * @param transactions asks the coordinators of transactions
  * @param tables bounds the tables of all partitions together
  * @param schemas checks the records of topics that demand a schema id
@@ -23,7 +23,7 @@ public record PartitionServices(
         Supplier<Set<BrokerId>> reachable,
         Supplier<Duration> producerExpiration,
         Background background,
-        Room room,
+        FreeSpace freeSpace,
         TransactionCheck transactions,
         TableBudget tables,
         SchemaCheck schemas) {
@@ -33,10 +33,10 @@ public record PartitionServices(
             Supplier<Set<BrokerId>> reachable,
             Duration producerExpiration,
             Background background,
-            Room room,
+            FreeSpace freeSpace,
             TransactionCheck transactions,
             TableBudget tables) {
-        this(clock, reachable, () -> producerExpiration, background, room, transactions, tables, SchemaCheck.NONE);
+        this(clock, reachable, () -> producerExpiration, background, freeSpace, transactions, tables, SchemaCheck.NONE);
     }
 
     /** Without a bound for the tables of all partitions together. */
@@ -45,9 +45,9 @@ public record PartitionServices(
             Supplier<Set<BrokerId>> reachable,
             Duration producerExpiration,
             Background background,
-            Room room,
+            FreeSpace freeSpace,
             TransactionCheck transactions) {
-        this(clock, reachable, producerExpiration, background, room, transactions, TableBudget.unbounded());
+        this(clock, reachable, producerExpiration, background, freeSpace, transactions, TableBudget.unbounded());
     }
 
     /** Without transactions. */
@@ -56,8 +56,8 @@ public record PartitionServices(
             Supplier<Set<BrokerId>> reachable,
             Duration producerExpiration,
             Background background,
-            Room room) {
-        this(clock, reachable, producerExpiration, background, room, TransactionCheck.NONE);
+            FreeSpace freeSpace) {
+        this(clock, reachable, producerExpiration, background, freeSpace, TransactionCheck.NONE);
     }
 
     /** On a disk that is never full. */
@@ -66,6 +66,6 @@ public record PartitionServices(
             Supplier<Set<BrokerId>> reachable,
             Duration producerExpiration,
             Background background) {
-        this(clock, reachable, producerExpiration, background, Room.ALWAYS);
+        this(clock, reachable, producerExpiration, background, FreeSpace.ALWAYS);
     }
 }

@@ -111,7 +111,7 @@ public final class PartitionWriter {
         if (topic.schemas().isAnyOn() && !isRepetition(batch)) {
             services.schemas().check(name.topic(), topic.schemas(), batch, wait);
         }
-        if (!services.room().takes(batch.sizeInBytes())) {
+        if (!services.freeSpace().allowsLeaderAppend(batch.sizeInBytes())) {
             throw new RequestException(
                     ErrorCode.DISK_FULL,
                     "the disk of the partition's leader is full: nothing was written; try again when there is space");

@@ -25,21 +25,21 @@ record ProducedRecords(String topic, RecordBatch batch) {
 
     private static final int MAX_CHECKED_BYTES = partOfHeap(8);
 
-    /** Compressing this much takes about as long as decompressing {@link Unfolding#SMALL_BYTES}. */
+    /** Compressing this much takes about as long as decompressing {@link Decompression#SMALL_BYTES}. */
     private static final int QUICK_BYTES = 128 << 10;
 
     private static final CpuThreads MEDIUM = new CpuThreads("compressed batches");
     private static final CpuThreads SLOW = new CpuThreads("batches with a high compression level", 1, 4096);
 
     private static int partOfHeap(int parts) {
-        return Math.clamp(MemoryAccount.HEAP.partOfHeap(parts), Unfolding.SMALL_BYTES, Unfolding.MAX_BYTES);
+        return Math.clamp(MemoryAccount.HEAP.partOfHeap(parts), Decompression.SMALL_BYTES, Decompression.MAX_BYTES);
     }
 
     <T> T check(Function<RawRecords, T> check) {
         if (batch.compression() == Compression.NONE) {
             return check.apply(RawRecords.of(batch));
         }
-        return here(Unfolding.SMALL_BYTES, check).orElseGet(() -> onThreads(MAX_CHECKED_BYTES, check));
+        return here(Decompression.SMALL_BYTES, check).orElseGet(() -> onThreads(MAX_CHECKED_BYTES, check));
     }
 
     /** @param isSlow whether the work may take seconds; such work gets its own thread, so that other topics need not wait */
@@ -48,7 +48,7 @@ record ProducedRecords(String topic, RecordBatch batch) {
             throw new InvalidBatchException.TooLarge(MAX_REWRITTEN_BYTES);
         }
         if (isSlow) {
-            return SLOW.call(source(), () -> Unfolding.counted(RawRecords.of(batch, MAX_REWRITTEN_BYTES), work));
+            return SLOW.call(source(), () -> Decompression.counted(RawRecords.of(batch, MAX_REWRITTEN_BYTES), work));
         }
         return here(QUICK_BYTES, work).orElseGet(() -> onThreads(MAX_REWRITTEN_BYTES, work));
     }
@@ -58,8 +58,8 @@ record ProducedRecords(String topic, RecordBatch batch) {
     private <T> Optional<T> here(int maxBytes, Function<RawRecords, T> work) {
         // Does not hold the records, so that a thread that has yielded takes no memory.
         record Done<R>(R result, int bytes) {}
-        Optional<Done<T>> done = Unfolding.within(batch, maxBytes)
-                .map(records -> new Done<>(Unfolding.counted(records, work), records.sizeInBytes()));
+        Optional<Done<T>> done = Decompression.within(batch, maxBytes)
+                .map(records -> new Done<>(Decompression.counted(records, work), records.sizeInBytes()));
         if (done.isPresent() && done.get().bytes() > maxBytes / 8) {
             Thread.yield();
         }
@@ -69,9 +69,10 @@ record ProducedRecords(String topic, RecordBatch batch) {
     private <T> T onThreads(int maxBytes, Function<RawRecords, T> work) {
         return MEDIUM.call(
                         source(),
-                        () -> Unfolding.within(batch, MEDIUM_BYTES).map(records -> Unfolding.counted(records, work)))
-                .orElseGet(() ->
-                        Unfolding.LARGE.call(source(), () -> Unfolding.counted(RawRecords.of(batch, maxBytes), work)));
+                        () -> Decompression.within(batch, MEDIUM_BYTES)
+                                .map(records -> Decompression.counted(records, work)))
+                .orElseGet(() -> Decompression.LARGE.call(
+                        source(), () -> Decompression.counted(RawRecords.of(batch, maxBytes), work)));
     }
 
     private List<String> source() {

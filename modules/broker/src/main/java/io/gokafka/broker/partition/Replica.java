@@ -41,7 +41,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
 
     private final LogId id;
     private final ReplicaStore store;
-    private final Room room;
+    private final FreeSpace freeSpace;
     private final List<ReplicaListener> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<Role>> roleListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<Throwable>> faultListeners = new CopyOnWriteArrayList<>();
@@ -56,20 +56,20 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     private volatile Role role = new Role.Follower(0, Optional.empty());
     private volatile long commitIndex;
 
-    private Replica(LogId id, ReplicaStore store, Room room) {
+    private Replica(LogId id, ReplicaStore store, FreeSpace freeSpace) {
         this.id = id;
         this.store = store;
-        this.room = room;
+        this.freeSpace = freeSpace;
     }
 
     /** Creates a replica on an open store. The replica joins its group in {@link #open}. */
     public static Replica create(LogId id, ReplicaStore store) {
-        return create(id, store, Room.ALWAYS);
+        return create(id, store, FreeSpace.ALWAYS);
     }
 
     /** Creates a replica that, as a follower, appends records only while the disk has space. */
-    public static Replica create(LogId id, ReplicaStore store, Room room) {
-        return new Replica(id, store, room);
+    public static Replica create(LogId id, ReplicaStore store, FreeSpace freeSpace) {
+        return new Replica(id, store, freeSpace);
     }
 
     /** Adds a listener. Call this before {@link #open}, so that the listener misses nothing. */
@@ -368,7 +368,9 @@ public final class Replica implements ReplicaListener, AutoCloseable {
 
     @Override
     public boolean hasRoomFor(int bytes) {
-        return role instanceof Role.Learner ? room.copies(bytes) : room.follows(bytes);
+        return role instanceof Role.Learner
+                ? freeSpace.allowsLearnerAppend(bytes)
+                : freeSpace.allowsFollowerAppend(bytes);
     }
 
     @Override

@@ -198,8 +198,7 @@ final class TransactionTable {
         open().forEach((producer, each) -> {
             if (each.firstOffset() >= offset) {
                 later.put(producer, each);
-            } else if (hasWrittenFrom(
-                    offset, producers.get(producer))) { // in a later transaction
+            } else if (hasWrittenFrom(offset, producers.get(producer))) { // in a later transaction
                 goOn.put(producer, new Open(each.epoch(), offset, each.since()));
             }
         });

@@ -47,12 +47,12 @@ final class DiskSpaceTest {
     @Test
     void belowTheReserveLeadersTakeNothingAndBelowHalfOfItFollowersNeither() {
         DiskSpace space = space();
-        assertTrue(space.takes(1) && space.follows(1));
+        assertTrue(space.allowsLeaderAppend(1) && space.allowsFollowerAppend(1));
         sees(space, disk, RESERVE - 1);
-        assertFalse(space.takes(1));
-        assertTrue(space.follows(1), "leaders with disks of the same size have taken it");
+        assertFalse(space.allowsLeaderAppend(1));
+        assertTrue(space.allowsFollowerAppend(1), "leaders with disks of the same size have taken it");
         sees(space, disk, RESERVE / 2 - 1);
-        assertFalse(space.takes(1) || space.follows(1));
+        assertFalse(space.allowsLeaderAppend(1) || space.allowsFollowerAppend(1));
     }
 
     @Test
@@ -60,18 +60,18 @@ final class DiskSpaceTest {
         DiskSpace space = space();
         sees(space, disk, 0);
         sees(space, disk, RESERVE + RESERVE / 4 - 1);
-        assertFalse(space.isThere(), "not to and fro");
+        assertFalse(space.hasFreeSpace(), "not to and fro");
         sees(space, disk, RESERVE + RESERVE / 4);
-        assertTrue(space.isThere() && space.takes(1) && space.follows(1));
+        assertTrue(space.hasFreeSpace() && space.allowsLeaderAppend(1) && space.allowsFollowerAppend(1));
     }
 
     @Test
     void itLooksByItselfWhenMuchWasWrittenSince() {
         DiskSpace space = space();
         disk.usable = 0;
-        assertTrue(space.takes((int) RESERVE / 8));
+        assertTrue(space.allowsLeaderAppend((int) RESERVE / 8));
         assertEquals(1, disk.looks);
-        assertFalse(space.takes(1));
+        assertFalse(space.allowsLeaderAppend(1));
         assertEquals(2, disk.looks);
     }
 
@@ -80,16 +80,16 @@ final class DiskSpaceTest {
         disk.total = 2000;
         DiskSpace space = space();
         sees(space, disk, 100);
-        assertTrue(space.isThere());
+        assertTrue(space.hasFreeSpace());
         sees(space, disk, 99);
-        assertFalse(space.isThere());
+        assertFalse(space.hasFreeSpace());
     }
 
     @Test
     void withoutAReserveNothingIsRefused() {
         DiskSpace space = new DiskSpace("disk", disk, 0);
         sees(space, disk, 0);
-        assertTrue(space.takes(1 << 30) && space.follows(1 << 30) && space.isThere());
+        assertTrue(space.allowsLeaderAppend(1 << 30) && space.allowsFollowerAppend(1 << 30) && space.hasFreeSpace());
     }
 
     @Test
@@ -109,7 +109,7 @@ final class DiskSpaceTest {
         sees(space, disk, 0);
         disk.broken = true;
         space.look();
-        assertFalse(space.isThere());
+        assertFalse(space.hasFreeSpace());
     }
 
     @Test

@@ -49,9 +49,9 @@ import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.partition.Background;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
-import io.gokafka.broker.partition.Room;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.peer.Peers;
@@ -136,27 +136,27 @@ public final class BrokerWorld implements AutoCloseable {
 
     private final LeaderReports reports;
     private final PartitionFactory factory;
-    private final Room room;
+    private final FreeSpace freeSpace;
     private HostedPartitions running = hosted;
     private PartitionHost host;
 
     /** A broker that is the only member of its cluster and ready. */
     public BrokerWorld() {
-        this(new MemoryDisk().open(), Room.ALWAYS);
+        this(new MemoryDisk().open(), FreeSpace.ALWAYS);
     }
 
     /** The same, on a storage. */
-    public BrokerWorld(Storage storage, Room room) {
-        this(storage, room, new ConsensusLimits("test", true, true));
+    public BrokerWorld(Storage storage, FreeSpace freeSpace) {
+        this(storage, freeSpace, new ConsensusLimits("test", true, true));
     }
 
     /** With a consensus that declares these limits. */
     public BrokerWorld(ConsensusLimits limits) {
-        this(new MemoryDisk().open(), Room.ALWAYS, limits);
+        this(new MemoryDisk().open(), FreeSpace.ALWAYS, limits);
     }
 
-    private BrokerWorld(Storage storage, Room room, ConsensusLimits limits) {
-        this.room = room;
+    private BrokerWorld(Storage storage, FreeSpace freeSpace, ConsensusLimits limits) {
+        this.freeSpace = freeSpace;
         slices = new CountingStorage(storage);
         metadata = ClusterMetadata.create(
                 slices.storage(),
@@ -220,7 +220,7 @@ public final class BrokerWorld implements AutoCloseable {
                         consensus::reachable,
                         Duration.ofDays(1),
                         Background.threads(),
-                        room,
+                        freeSpace,
                         transactions),
                 internalTopics,
                 reports);
@@ -238,7 +238,7 @@ public final class BrokerWorld implements AutoCloseable {
                 factory,
                 running,
                 repairs,
-                room,
+                freeSpace,
                 (keys, replica, confirmed) -> leaders.ask(keys, replica, confirmed));
     }
 

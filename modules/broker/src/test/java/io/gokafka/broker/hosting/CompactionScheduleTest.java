@@ -19,8 +19,8 @@ import io.gokafka.api.storage.support.SimpleReplicaStore;
 import io.gokafka.broker.config.BrokerConfig.CheckIntervals;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.MemoryDisk;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.Partition;
-import io.gokafka.broker.partition.Room;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ final class CompactionScheduleTest {
     private static final String LARGE = "x".repeat(400_000);
 
     private final WatchedStorage storage = new WatchedStorage(new MemoryDisk().open());
-    private final BrokerWorld world = new BrokerWorld(storage, Room.ALWAYS);
+    private final BrokerWorld world = new BrokerWorld(storage, FreeSpace.ALWAYS);
 
     @AfterEach
     void close() {

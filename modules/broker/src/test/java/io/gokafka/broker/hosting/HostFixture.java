@@ -7,7 +7,7 @@ import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.fake.BrokerWorld;
-import io.gokafka.broker.fake.FakeRoom;
+import io.gokafka.broker.fake.FakeFreeSpace;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.storage.file.FileStorageProvider;
@@ -34,7 +34,7 @@ abstract class HostFixture {
     @TempDir
     Path folder;
 
-    final FakeRoom room = new FakeRoom();
+    final FakeFreeSpace freeSpace = new FakeFreeSpace();
     BrokerWorld world;
 
     /** Whether there is no space for a log that is opened. */
@@ -48,7 +48,7 @@ abstract class HostFixture {
     void start() {
         Storage files =
                 new FileStorageProvider().open(new StorageContext(folder, Settings.defaults(), Clock.systemUTC()));
-        world = new BrokerWorld(filledBy(files), room);
+        world = new BrokerWorld(filledBy(files), freeSpace);
     }
 
     private Storage filledBy(Storage files) {

@@ -10,8 +10,8 @@ import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.Logged;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.Replica;
-import io.gokafka.broker.partition.Room;
 import io.gokafka.storage.file.FileStorageProvider;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
@@ -40,7 +40,7 @@ final class PartitionEndTest {
     void start() {
         Storage files =
                 new FileStorageProvider().open(new StorageContext(folder, Settings.defaults(), Clock.systemUTC()));
-        world = new BrokerWorld(slow(files), Room.ALWAYS);
+        world = new BrokerWorld(slow(files), FreeSpace.ALWAYS);
     }
 
     @AfterEach
@@ -93,7 +93,7 @@ final class PartitionEndTest {
     void partitionsThatAreBeingOpenedWhenTheBrokerStopsHaveNotFailed() throws InterruptedException {
         world.createTopic("orders", 1);
         isSlow = true;
-        try (Logged logged = Logged.of(Troubles.class)) {
+        try (Logged logged = Logged.of(ReplicaFaults.class)) {
             for (int round = 0; round < 20; round++) {
                 world.restartPartitions(); // and stops those of the round before
                 opening.acquire();

@@ -164,11 +164,11 @@ final class ReplicaRepairTest extends HostFixture {
         createReplicated("orders");
         world.produce("orders", 0, plain("a"));
         Replica stopped = replica("orders");
-        room.fill();
+        freeSpace.fill();
         stopped.fail(new StorageException("log has failed", new IOException("No space left on device")));
         createReplicated("another");
         assertSame(stopped, replica("orders"));
-        room.empty();
+        freeSpace.empty();
         world.host().wake();
         awaitAnother("orders", stopped);
         assertNotSame(stopped, replica("orders"));
@@ -228,7 +228,7 @@ final class ReplicaRepairTest extends HostFixture {
     void aReplicaThatAFullDiskStoppedIsWaitedFor() {
         world.createTopic("orders", 1);
         world.group("orders", 0).follow(Optional.empty());
-        room.fill();
+        freeSpace.fill();
         replica("orders").fail(new StorageException("log has failed", new IOException("No space left on device")));
         Throwable refusal = Await.failure(world.send(new ElectLeader("orders", 0, true)));
         assertTrue(String.valueOf(refusal.getMessage()).contains("its disk is full"), refusal.getMessage());

@@ -11,7 +11,7 @@ import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.DamagedFiles;
-import io.gokafka.broker.fake.FakeRoom;
+import io.gokafka.broker.fake.FakeFreeSpace;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.faultydisk.Faults;
@@ -54,7 +54,7 @@ final class ScrubTest {
         disk = FaultyDisk.open(folder, FaultyDisk.Options.NONE.withFaults(() -> faults));
         world = new BrokerWorld(
                 new FileStorageProvider().open(new StorageContext(disk.root(), Settings.defaults(), Clock.systemUTC())),
-                new FakeRoom());
+                new FakeFreeSpace());
         world.createTopic("orders", 1);
         scrub = new Scrub(this::replicas, RATE, INTERVAL, () -> now, new SplittableRandom(1), nanos -> {
             pauses.add(nanos);

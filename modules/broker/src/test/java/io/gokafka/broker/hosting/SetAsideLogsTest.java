@@ -13,7 +13,7 @@ import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.fake.BrokerWorld;
-import io.gokafka.broker.fake.FakeRoom;
+import io.gokafka.broker.fake.FakeFreeSpace;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.storage.file.FileStorageProvider;
@@ -37,7 +37,7 @@ final class SetAsideLogsTest {
     @TempDir
     private Path folder;
 
-    private final FakeRoom room = new FakeRoom();
+    private final FakeFreeSpace freeSpace = new FakeFreeSpace();
     private Instant now = Instant.EPOCH;
     private BrokerWorld world;
     private SetAsideLogs logs;
@@ -47,8 +47,8 @@ final class SetAsideLogsTest {
     void setALogAside() {
         Storage storage =
                 new FileStorageProvider().open(new StorageContext(folder, Settings.defaults(), Clock.systemUTC()));
-        world = new BrokerWorld(storage, new FakeRoom());
-        logs = new SetAsideLogs(world.slices.storage(), this::replicas, room, () -> now);
+        world = new BrokerWorld(storage, new FakeFreeSpace());
+        logs = new SetAsideLogs(world.slices.storage(), this::replicas, freeSpace, () -> now);
         world.join(OTHER);
         world.createTopic("orders", 1, 2);
         world.produce("orders", 0, plain("a"));
@@ -102,7 +102,7 @@ final class SetAsideLogsTest {
 
     @Test
     void itGoesAtOnceWhenTheDiskIsFullAndThereIsALeaderToGetEverythingFrom() {
-        room.fill();
+        freeSpace.fill();
         world.group("orders", 0).follow(Optional.empty());
         passAfter(Duration.ZERO);
         assertTrue(Files.exists(kept), "nobody may have it but this broker");
@@ -129,7 +129,7 @@ final class SetAsideLogsTest {
         world.group("orders", 0).vote();
         passAfter(Duration.ZERO);
         replicas().iterator().next().fail(new StorageException("disk"));
-        room.fill();
+        freeSpace.fill();
         passAfter(SetAsideLogs.KEPT);
         assertTrue(Files.exists(kept));
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.fake.BrokerWorld;
-import io.gokafka.broker.fake.FakeRoom;
+import io.gokafka.broker.fake.FakeFreeSpace;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class SetAsideStorageTest {
     @TempDir
     private Path folder;
 
-    private final FakeRoom room = new FakeRoom();
+    private final FakeFreeSpace freeSpace = new FakeFreeSpace();
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
     private boolean all = true;
     private BrokerWorld world;
@@ -46,7 +46,7 @@ final class SetAsideStorageTest {
                 .normalize();
         Files.writeString(place.resolve("db/000012.blob"), "batches");
         Files.setLastModifiedTime(place, FileTime.from(now));
-        storage = new SetAsideStorage(place, this::replicas, () -> all, room, () -> now);
+        storage = new SetAsideStorage(place, this::replicas, () -> all, freeSpace, () -> now);
         follow(0);
         follow(1);
     }
@@ -105,7 +105,7 @@ final class SetAsideStorageTest {
 
     @Test
     void itGoesWhenTheDiskIsFullAndOthersHaveEverything() {
-        room.fill();
+        freeSpace.fill();
         passAfter(SetAsideStorage.LEAST);
         assertTrue(Files.exists(place), "its time has a second damage refused");
         world.group("orders", 1).follow(Optional.empty());
@@ -119,7 +119,7 @@ final class SetAsideStorageTest {
     @Test
     void itStaysWhileSomePartitionsAreNotOpenOrHaveStopped() {
         bothVote();
-        room.fill();
+        freeSpace.fill();
         all = false;
         passAfter(SetAsideLogs.KEPT);
         passAfter(SetAsideLogs.KEPT);

@@ -11,7 +11,7 @@ import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.hosting.Repairs;
 import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.partition.Room;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.topic.TopicConfig;
 import java.time.InstantSource;
 import java.util.List;
@@ -43,7 +43,7 @@ final class MetadataRepairTest {
                         () -> List.of(SELF),
                         begun,
                         new Repairs(empty, InstantSource.system()),
-                        Room.ALWAYS,
+                        FreeSpace.ALWAYS,
                         fault -> {})) {
             return consensus.group(LogId.CLUSTER).mayBeNew();
         }

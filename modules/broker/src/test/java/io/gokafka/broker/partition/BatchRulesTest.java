@@ -133,20 +133,20 @@ final class BatchRulesTest {
 
     /** The memory that they take together could end the broker. */
     @Test
-    void ofBatchesThatUnfoldToMuchOneIsLookedIntoAtATimeAndSmallOnesDoNotWait() {
+    void largeBatchesAreDecompressedOneAtATimeAndSmallOnesDoNotWait() {
         TopicConfig compacted =
                 TopicConfig.of(Map.of("cleanup.policy", "compact", "max.message.bytes", "100000"), DEFAULTS);
         String large = "k=" + "x".repeat(ProducedRecords.MEDIUM_BYTES);
-        CompletableFuture<Boolean> unfolded = new CompletableFuture<>();
+        CompletableFuture<Boolean> decompressed = new CompletableFuture<>();
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         RecordBatch first = compressed(keyed(TIME, large), Compression.GZIP);
         Thread holder = Thread.ofVirtual().start(() -> {
-            var _ = Unfolding.of(first, records -> {
-                unfolded.complete(true);
+            var _ = Decompression.withRecords(first, records -> {
+                decompressed.complete(true);
                 return done.join();
             });
         });
-        Await.result(unfolded);
+        Await.result(decompressed);
         RecordBatch second = compressed(keyed(TIME, large), Compression.GZIP);
         Thread waiter = Thread.ofPlatform().start(() -> BatchRules.check(second, compacted, TIME, "t"));
         try {

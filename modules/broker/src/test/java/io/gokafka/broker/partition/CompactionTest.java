@@ -319,14 +319,14 @@ final class CompactionTest {
         decide();
         Await.until("a snapshot allows it", () -> world.partition().compactionBacklog() > 0);
         List<String> before = records();
-        world.room.leave(700_000);
+        world.freeSpace.leave(700_000);
         try (Logged logged = Logged.of(Compaction.class)) {
             assertFalse(world.partition().compact(MEMORY, () -> false));
             assertFalse(world.partition().compact(MEMORY, () -> false));
             assertEquals(1, logged.count("waits for space"), "it says so once");
             assertEquals(before, records());
             assertEquals(0, log().compactedIndex());
-            world.room.leave(Long.MAX_VALUE);
+            world.freeSpace.leave(Long.MAX_VALUE);
             compact();
             assertEquals(1, logged.count("goes on"));
         }
@@ -339,11 +339,11 @@ final class CompactionTest {
         decide();
         Await.until("a snapshot allows it", () -> world.partition().compactionBacklog() > 0);
         assertFalse(world.partition().compact(MEMORY, () -> {
-            world.room.fill();
+            world.freeSpace.fill();
             return false;
         }));
         assertEquals(0, log().compactedIndex());
-        world.room.empty();
+        world.freeSpace.empty();
         compact();
         assertEquals("4:k0=4", records().getFirst());
     }

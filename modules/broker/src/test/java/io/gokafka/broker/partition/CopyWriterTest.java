@@ -144,7 +144,7 @@ final class CopyWriterTest {
     @Test
     void aFullDiskEndsTheSession() throws InterruptedException {
         CopySession session = begin();
-        world.room.fill();
+        world.freeSpace.fill();
         CopiedBatch batch = at(0, TestBatches.plain("a"));
         assertEquals(
                 ErrorCode.DISK_FULL,

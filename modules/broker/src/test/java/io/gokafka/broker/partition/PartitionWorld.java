@@ -12,8 +12,8 @@ import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.fake.FakeConsensus;
+import io.gokafka.broker.fake.FakeFreeSpace;
 import io.gokafka.broker.fake.FakeGroup;
-import io.gokafka.broker.fake.FakeRoom;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.topic.TopicConfig;
@@ -45,7 +45,7 @@ final class PartitionWorld implements AutoCloseable {
     private volatile Instant now = Instant.ofEpochMilli(TestBatches.TIME);
     private volatile Set<BrokerId> reachable = Set.of(SELF, OTHER);
     private volatile boolean skipsPauses;
-    final FakeRoom room = new FakeRoom();
+    final FakeFreeSpace freeSpace = new FakeFreeSpace();
     private final PartitionServices services;
     private TopicConfig config = DEFAULTS;
     private boolean isCopy;
@@ -91,7 +91,14 @@ final class PartitionWorld implements AutoCloseable {
             TableBudget tables,
             SchemaCheck schemas) {
         this.services = new PartitionServices(
-                () -> now, () -> reachable, () -> FORGOTTEN_AFTER, new Hurried(), room, transactions, tables, schemas);
+                () -> now,
+                () -> reachable,
+                () -> FORGOTTEN_AFTER,
+                new Hurried(),
+                freeSpace,
+                transactions,
+                tables,
+                schemas);
         this.disk = disk;
         this.leads = leads;
         this.storage = disk.get();

@@ -437,12 +437,12 @@ final class PartitionWriterTest {
     @Test
     void aFullDiskRefusesWhatCouldBeTriedAgainAndNothingElse() {
         assertEquals(0, world.produced(by(7, 0, "a")));
-        world.room.fill();
+        world.freeSpace.fill();
         assertEquals(ErrorCode.DISK_FULL, world.refusal(by(7, 1, "b")));
         assertTrue(ErrorCode.DISK_FULL.isRetriable());
         assertEquals(List.of("a"), world.values());
         assertTrue(world.partition().replica().fault().isEmpty());
-        world.room.empty();
+        world.freeSpace.empty();
         assertEquals(1, world.produced(by(7, 1, "b")), "its sequence is as if it had not been sent");
     }
 }

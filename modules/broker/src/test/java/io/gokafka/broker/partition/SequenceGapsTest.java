@@ -188,9 +188,9 @@ final class SequenceGapsTest {
     }
 
     private void refuseForLackOfSpace(RecordBatch batch) {
-        world.room.fill();
+        world.freeSpace.fill();
         assertEquals(ErrorCode.DISK_FULL, world.refusal(batch));
-        world.room.empty();
+        world.freeSpace.empty();
     }
 
     private CompletableFuture<Produce.Result> sendInTransaction(int sequence, Duration timeout) {

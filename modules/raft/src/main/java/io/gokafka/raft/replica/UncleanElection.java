@@ -123,8 +123,7 @@ final class UncleanElection {
                 || ending.responses().values().stream().anyMatch(b -> b.verdict() == Verdict.LED)) {
             return Optional.of("the group has a leader");
         }
-        boolean isElecting =
-                context.termState().term() >= ending.term(); // a term has begun since the inquiry
+        boolean isElecting = context.termState().term() >= ending.term(); // a term has begun since the inquiry
         if (isElecting || canElect(ending)) {
             elections.retryLater();
             return Optional.of("enough replicas are there to elect a leader, which they do by themselves");

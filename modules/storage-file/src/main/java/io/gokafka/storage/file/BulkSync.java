@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the small files of many logs durable together. A new log and its first vote take five syncs of their own. While many logs are
- * created in a {@link Rush}, one sync of the whole file system serves all that wait. Otherwise each syncs its own files.
+ * created in a burst ({@link BurstDetector}), one sync of the whole file system serves all that wait. Otherwise each syncs its own files.
  *
  * <p>The kernel tells one sync alone of a failed write, and does not say whose it was. So after a failure this is never used again, and
  * those who waited write and sync their own files once more.
@@ -21,7 +21,7 @@ final class BulkSync implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(BulkSync.class.getName());
 
-    private final IntPredicate isRush;
+    private final IntPredicate isBurst;
     private final FileSystemSync fileSystem;
     private volatile boolean hasFailed;
     private volatile boolean isClosed;
@@ -35,9 +35,9 @@ final class BulkSync implements AutoCloseable {
     /** How many the last sync was for. */
     private volatile int served;
 
-    /** @param isRush is told how many changes begin, and says whether they are to share a sync */
-    BulkSync(IntPredicate isRush, FileSystemSync fileSystem) {
-        this.isRush = isRush;
+    /** @param isBurst is told how many changes begin, and says whether they are to share a sync */
+    BulkSync(IntPredicate isBurst, FileSystemSync fileSystem) {
+        this.isBurst = isBurst;
         this.fileSystem = fileSystem;
     }
 
@@ -63,7 +63,7 @@ final class BulkSync implements AutoCloseable {
 
     /** The same for a change of so many logs. */
     void durably(int logs, UnsyncedLogs.Change unsynced, UnsyncedLogs.Change alone) throws IOException {
-        if (isRush.test(logs) && !hasFailed && !isClosed && fileSystem.isQuick()) {
+        if (isBurst.test(logs) && !hasFailed && !isClosed && fileSystem.isQuick()) {
             unsynced.run();
             if (nextSync().join()) { // an interrupt does not end it, and is put back
                 return;

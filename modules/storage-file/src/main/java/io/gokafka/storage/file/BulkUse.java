@@ -15,6 +15,6 @@ record BulkUse(int fewest, Function<Path, FileSystemSync> fileSystem) {
     static final BulkUse WHEN_SHARED = new BulkUse(64, LinuxSync::of);
 
     BulkSync in(Path directory, InstantSource clock) {
-        return new BulkSync(new Rush(fewest, clock)::count, fileSystem.apply(directory));
+        return new BulkSync(new BurstDetector(fewest, clock)::count, fileSystem.apply(directory));
     }
 }

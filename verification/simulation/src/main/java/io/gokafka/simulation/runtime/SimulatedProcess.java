@@ -86,7 +86,7 @@ public final class SimulatedProcess {
 
     Thread.Builder.OfVirtual newThread() {
         try {
-            return ((Thread.Builder.OfVirtual) THREAD_BUILDER.newInstance(new Turns()))
+            return ((Thread.Builder.OfVirtual) THREAD_BUILDER.newInstance(new ThreadScheduler()))
                     .uncaughtExceptionHandler((_, thrown) -> loop.fail(thrown));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
@@ -105,7 +105,7 @@ public final class SimulatedProcess {
     }
 
     /** The scheduler of one thread. */
-    private final class Turns implements Executor {
+    private final class ThreadScheduler implements Executor {
         private int count;
         private boolean isStarved;
 

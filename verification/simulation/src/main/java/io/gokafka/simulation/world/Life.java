@@ -21,10 +21,10 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.PartitionServices;
-import io.gokafka.broker.partition.Room;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.RaftReplica;
@@ -73,7 +73,7 @@ public final class Life implements Consensus, Timers {
                 link::reachable,
                 NEVER,
                 process,
-                Room.ALWAYS,
+                FreeSpace.ALWAYS,
                 world.coordinator());
         partition = Partition.create(
                 new TopicPartition("topic", 0), GROUP, storage, world.scenario().topic(), services);

@@ -59,7 +59,7 @@ final class Balancer {
             if (!needsRepair()) {
                 blockRepair(Optional.empty());
             } else if (image.balance().mode() != Mode.ON) {
-                blockRepair(Optional.of("it is not running, though " + Words.brokers(members.toRepair())
+                blockRepair(Optional.of("it is not running, though " + BalanceMessages.brokers(members.toRepair())
                         + " stayed down. Run 'gokafka brokers balance --start'"));
             }
             if (image.balance().mode() == Mode.ON) {
@@ -104,15 +104,16 @@ final class Balancer {
     /** A broker that is away for a restart would first lose its share and then get it back. */
     private Optional<String> disturbance() {
         if (!members.balance().drained().isEmpty()) {
-            return Optional.of("the drain of " + Words.brokers(members.balance().drained()) + " to end");
+            return Optional.of(
+                    "the drain of " + BalanceMessages.brokers(members.balance().drained()) + " to end");
         }
         return members.down().stream()
                 .map(downTimes::of)
                 .max(Comparator.naturalOrder())
                 .map(longest -> {
                     Duration left = settings.repairAfter().minus(longest);
-                    return Words.brokers(members.down()) + " to return"
-                            + (left.isPositive() ? "; repair is due in " + Words.time(left) : "");
+                    return BalanceMessages.brokers(members.down()) + " to return"
+                            + (left.isPositive() ? "; repair is due in " + BalanceMessages.time(left) : "");
                 });
     }
 
@@ -122,15 +123,20 @@ final class Balancer {
         return disturbance()
                 .or(() -> census.moving().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(Words.count(census.moving().size(), "move") + " in progress"))
-                .or(() -> left.isPositive() ? Optional.of("balance-delay, " + Words.time(left)) : Optional.empty());
+                        : Optional.of(BalanceMessages.count(census.moving().size(), "move") + " in progress"))
+                .or(() -> left.isPositive()
+                        ? Optional.of("balance-delay, " + BalanceMessages.time(left))
+                        : Optional.empty());
     }
 
     private void takeBackReturned() throws InterruptedException {
         List<BrokerId> returned = members.returned();
         if (!returned.isEmpty()) {
             cluster.change(image -> BalanceDecisions.takeBack(image, returned));
-            LOG.log(Level.INFO, "the repair of {0} ends: the cluster has contact again", Words.brokers(returned));
+            LOG.log(
+                    Level.INFO,
+                    "the repair of {0} ends: the cluster has contact again",
+                    BalanceMessages.brokers(returned));
         }
     }
 
@@ -175,7 +181,7 @@ final class Balancer {
         reached.retainAll(figures.reached());
         if (!reached.isEmpty()) {
             downTimes.restart(reached);
-            blockRepair(Optional.of("other brokers still reach " + Words.brokers(reached)
+            blockRepair(Optional.of("other brokers still reach " + BalanceMessages.brokers(reached)
                     + ". Check the network of the metadata's leader"));
         } else if (!members.overdue().isEmpty()) {
             giveUp(members.overdue()); // the next pass plans with the changed metadata
@@ -185,8 +191,8 @@ final class Balancer {
                     Optional.of(plan.unrepaired())
                             .filter(unrepaired -> unrepaired > 0)
                             .map(
-                                    unrepaired -> Words.count(unrepaired, "partition") + " of "
-                                            + Words.brokers(members.toRepair())
+                                    unrepaired -> BalanceMessages.count(unrepaired, "partition") + " of "
+                                            + BalanceMessages.brokers(members.toRepair())
                                             + " cannot get a new replica. Each needs a leader, and a further broker whose disk has room"));
             roll(plan.steps());
         }
@@ -198,8 +204,8 @@ final class Balancer {
         LOG.log(
                 Level.WARNING,
                 "{0} stayed down for {1} (repair-after): the replicas are made again on other brokers",
-                Words.brokers(brokers),
-                Words.time(settings.repairAfter()));
+                BalanceMessages.brokers(brokers),
+                BalanceMessages.time(settings.repairAfter()));
     }
 
     private void blockRepair(Optional<String> obstacle) {
@@ -222,7 +228,7 @@ final class Balancer {
         int unready = plan.steps().size() - ready.size();
         balanceObstacle = unready == 0
                 ? Optional.empty()
-                : Optional.of("the replicas of " + Words.count(unready, "partition") + " to catch up");
+                : Optional.of("the replicas of " + BalanceMessages.count(unready, "partition") + " to catch up");
         roll(ready);
         return plan.steps().isEmpty();
     }
@@ -240,7 +246,7 @@ final class Balancer {
                     Level.INFO,
                     "{0} begins: {1}",
                     rollout.isRepair() ? "repair" : "balance",
-                    Words.work(Rollout.sizeOf(steps)));
+                    BalanceMessages.work(Rollout.sizeOf(steps)));
         }
     }
 

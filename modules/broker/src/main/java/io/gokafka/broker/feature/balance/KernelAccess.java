@@ -87,7 +87,7 @@ record KernelAccess(KernelServices kernel) implements ClusterAccess {
         List<BrokerId> silent =
                 brokers.stream().filter(broker -> !logs.containsKey(broker)).toList();
         if (!silent.isEmpty()) {
-            throw new RequestException(ErrorCode.TIMEOUT, Words.brokers(silent) + " did not answer");
+            throw new RequestException(ErrorCode.TIMEOUT, BalanceMessages.brokers(silent) + " did not answer");
         }
         return new Figures(logs, reached, kernel.space().figures().reserve());
     }

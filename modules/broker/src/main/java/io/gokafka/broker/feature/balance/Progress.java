@@ -43,7 +43,7 @@ record Progress(
                 balance.mode(),
                 now,
                 isAtRest && balance.mode() == Mode.ON,
-                Words.attention(balance, repairObstacle),
+                BalanceMessages.attention(balance, repairObstacle),
                 balance.drained().stream().sorted().toList(),
                 balance.lost().stream().sorted().toList(),
                 balance.pins().values().stream().mapToInt(Set::size).sum(),

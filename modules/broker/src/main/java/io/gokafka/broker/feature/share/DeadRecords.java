@@ -7,10 +7,10 @@ import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.Isolation;
+import io.gokafka.broker.partition.Decompression;
 import io.gokafka.broker.partition.LoadedBatches;
 import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.StoredBatches;
-import io.gokafka.broker.partition.Unfolding;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -77,7 +77,7 @@ final class DeadRecords {
             return;
         }
         try {
-            read.putAll(Unfolding.of(batch, this::wantedOf));
+            read.putAll(Decompression.withRecords(batch, this::wantedOf));
         } catch (InvalidBatchException _) {
             // A batch that no worker can decode is a likely dead letter. Its headers say where it is.
         }

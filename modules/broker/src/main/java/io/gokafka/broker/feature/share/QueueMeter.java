@@ -15,12 +15,12 @@ import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.Decompression;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.LoadedBatches;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.StoredBatches;
-import io.gokafka.broker.partition.Unfolding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -228,7 +228,8 @@ final class QueueMeter {
                     LoadedBatches loaded = stored.load(services.reads())) {
                 for (RecordBatch batch : loaded.batches()) {
                     if (!batch.isControl() && batch.recordCount() > 0) {
-                        return Unfolding.of(batch, records -> timestamp(records, offset, batch.maxTimestamp()));
+                        return Decompression.withRecords(
+                                batch, records -> timestamp(records, offset, batch.maxTimestamp()));
                     }
                     from = batch.nextOffset();
                 }

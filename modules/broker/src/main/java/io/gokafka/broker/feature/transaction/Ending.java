@@ -28,7 +28,8 @@ final class Ending {
                         .isPresent()) {
             return repeated(stored.get(), request.commits());
         }
-        TransactionalProducer producer = Refusals.present(stored, request.transactionalId(), request.producer());
+        TransactionalProducer producer =
+                ProducerErrors.requireCurrent(stored, request.transactionalId(), request.producer());
         return request.renews() ? renewing(producer, request, freshId, now) : keeping(producer, request, now);
     }
 
@@ -41,21 +42,21 @@ final class Ending {
             case COMMITTING, COMMITTED -> same(producer, commits);
             case ABORTING, ABORTED -> {
                 if (commits) {
-                    throw Refusals.fenced(producer);
+                    throw ProducerErrors.fenced(producer);
                 }
                 yield same(producer, false);
             }
-            case EMPTY, ONGOING -> throw Refusals.fenced(producer);
+            case EMPTY, ONGOING -> throw ProducerErrors.fenced(producer);
         };
     }
 
     private static Step<EndTransaction.Result> renewing(
             TransactionalProducer producer, EndTransaction request, OptionalLong freshId, long now) {
         if (producer.isEnding()) { // the transaction before
-            throw Refusals.concurrent(producer);
+            throw ProducerErrors.concurrent(producer);
         }
         if (request.commits() && producer.state() != TransactionState.ONGOING) {
-            throw Refusals.state(producer, "commit a transaction");
+            throw ProducerErrors.invalidState(producer, "commit a transaction");
         }
         Optional<ProducerIdentity> next = Initialization.after(producer.identity(), freshId);
         if (next.isEmpty()) {
@@ -74,7 +75,7 @@ final class Ending {
                         producer.decided(request.commits(), producer.identity(), producer.previous(), now),
                         new EndTransaction.Result(producer.identity()));
             case COMMITTING, COMMITTED, ABORTING, ABORTED -> same(producer, request.commits());
-            case EMPTY -> throw Refusals.state(producer, "end a transaction");
+            case EMPTY -> throw ProducerErrors.invalidState(producer, "end a transaction");
         };
     }
 
@@ -82,7 +83,7 @@ final class Ending {
         boolean committed =
                 producer.state() == TransactionState.COMMITTING || producer.state() == TransactionState.COMMITTED;
         if (committed != commits) {
-            throw Refusals.state(producer, commits ? "commit the transaction" : "abort the transaction");
+            throw ProducerErrors.invalidState(producer, commits ? "commit the transaction" : "abort the transaction");
         }
         return Step.unchanged(new EndTransaction.Result(producer.identity()));
     }

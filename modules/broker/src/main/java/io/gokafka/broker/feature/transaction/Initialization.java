@@ -46,10 +46,10 @@ final class Initialization {
         Optional<ProducerIdentity> current = request.current();
         boolean isRepetition = current.isPresent() && current.equals(producer.previous());
         if (current.isPresent() && !isRepetition && !current.get().equals(producer.identity())) {
-            throw Refusals.fenced(producer);
+            throw ProducerErrors.fenced(producer);
         }
         return switch (producer.state()) {
-            case COMMITTING, ABORTING -> throw Refusals.concurrent(producer);
+            case COMMITTING, ABORTING -> throw ProducerErrors.concurrent(producer);
             case ONGOING -> Step.change(Ending.fence(producer, current.isPresent(), now), Optional.empty());
             case EMPTY, COMMITTED, ABORTED ->
                 isRepetition

@@ -28,9 +28,10 @@ final class Joining {
     }
 
     Step<JoinTransaction.Result> decide(Optional<TransactionalProducer> stored, JoinTransaction request, long now) {
-        TransactionalProducer producer = Refusals.present(stored, request.transactionalId(), request.producer());
+        TransactionalProducer producer =
+                ProducerErrors.requireCurrent(stored, request.transactionalId(), request.producer());
         if (producer.isEnding()) {
-            throw Refusals.concurrent(producer);
+            throw ProducerErrors.concurrent(producer);
         }
         return request.verifyOnly() ? verify(producer, request) : join(producer, request, now);
     }
@@ -41,7 +42,8 @@ final class Joining {
             if (producer.state() != TransactionState.ONGOING || !isIn(producer, partition)) {
                 failures.put(
                         partition,
-                        Refusals.state(producer, "write to " + partition).failure());
+                        ProducerErrors.invalidState(producer, "write to " + partition)
+                                .failure());
             }
         }
         return Step.unchanged(new JoinTransaction.Result(producer.number(), failures));

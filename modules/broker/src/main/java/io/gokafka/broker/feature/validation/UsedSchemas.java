@@ -10,7 +10,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.schema.FramedBytes;
 import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.api.schema.SchemaLimits;
-import io.gokafka.broker.partition.Unfolding;
+import io.gokafka.broker.partition.Decompression;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -108,7 +108,7 @@ record UsedSchemas(RecordBatch batch, List<Part> parts, Set<SchemaKey> protobufK
 
     private <T> T read(Function<RawRecords, T> look) {
         try {
-            return Unfolding.of(batch, look);
+            return Decompression.withRecords(batch, look);
         } catch (InvalidBatchException e) {
             throw new RequestException(
                     ErrorCode.INVALID_RECORD,

@@ -72,7 +72,7 @@ final class FakeCluster implements ClusterAccess {
     @Override
     public Figures ask(List<BrokerId> brokers) {
         if (!Collections.disjoint(brokers, silent)) {
-            throw new RequestException(ErrorCode.TIMEOUT, Words.brokers(silent) + " did not answer");
+            throw new RequestException(ErrorCode.TIMEOUT, BalanceMessages.brokers(silent) + " did not answer");
         }
         Map<BrokerId, DescribeLogs.Result> told = new HashMap<>();
         for (BrokerId broker : brokers) {

@@ -1,8 +1,8 @@
 package io.gokafka.schema.formats.avro;
 
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Findings;
-import io.gokafka.schema.formats.common.Words;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -113,7 +113,7 @@ final class AvroComparison {
             findings.add(
                     path,
                     "MISSING_ENUM_SYMBOLS",
-                    "the enum " + reader.getName() + " of " + findings.reader() + " lacks " + Words.list(missing)
+                    "the enum " + reader.getName() + " of " + findings.reader() + " lacks " + Excerpts.list(missing)
                             + ", which " + findings.writer() + " can write",
                     findings.either(
                             "keep the symbols, or give the enum a \"default\"",
@@ -136,7 +136,7 @@ final class AvroComparison {
                     "AMBIGUOUS_ALIAS",
                     "the field's name and aliases in " + findings.reader() + " match several fields of "
                             + findings.writer() + ": "
-                            + Words.list(written.stream().map(Field::name).toList()),
+                            + Excerpts.list(written.stream().map(Field::name).toList()),
                     findings.either("remove the alias", "keep only one of these fields"));
         } else if (!field.hasDefaultValue()) {
             findings.add(

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.schema.formats.common.ByteOutput;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Records;
-import io.gokafka.schema.formats.common.Words;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -169,7 +169,7 @@ final class AvroEncoder {
 
     private void symbol(Schema type, JsonNode value, Place place) {
         if (!value.isTextual() || !type.hasEnumSymbol(value.textValue())) {
-            throw mismatch(() -> "one of " + Words.list(type.getEnumSymbols()), value, place);
+            throw mismatch(() -> "one of " + Excerpts.list(type.getEnumSymbols()), value, place);
         }
         out.zigzag(type.getEnumOrdinal(value.textValue()));
     }
@@ -206,7 +206,7 @@ final class AvroEncoder {
                 throw new Mismatch(
                         place.field(entry.getKey()),
                         () -> "the record " + type.getName() + " has no such field; its fields are "
-                                + Words.list(type.getFields().stream()
+                                + Excerpts.list(type.getFields().stream()
                                         .map(Field::name)
                                         .toList()));
             }
@@ -263,7 +263,7 @@ final class AvroEncoder {
         }
         throw mismatch(
                 () -> "one of the types "
-                        + Words.list(union.getTypes().stream()
+                        + Excerpts.list(union.getTypes().stream()
                                 .map(Schema::getFullName)
                                 .toList()),
                 value,
@@ -307,7 +307,7 @@ final class AvroEncoder {
     }
 
     private static Mismatch mismatch(Supplier<String> expected, JsonNode value, Place place) {
-        return new Mismatch(place, () -> "expected " + expected.get() + ", but found " + Words.describe(value));
+        return new Mismatch(place, () -> "expected " + expected.get() + ", but found " + Excerpts.describe(value));
     }
 
     private record Attempt(int index, JsonNode value, boolean isLikely) {}

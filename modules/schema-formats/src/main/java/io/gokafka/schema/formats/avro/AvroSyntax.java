@@ -2,9 +2,9 @@ package io.gokafka.schema.formats.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gokafka.api.schema.SchemaException;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.JsonReader;
 import io.gokafka.schema.formats.common.Parsing;
-import io.gokafka.schema.formats.common.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,7 +60,7 @@ final class AvroSyntax {
                 throw JsonReader.invalidAt(
                         text,
                         place,
-                        "the type '" + Words.clip(use.name())
+                        "the type '" + Excerpts.clip(use.name())
                                 + "' is not defined: use a primitive type, define the type, or add a reference to its schema");
             }
         });
@@ -82,11 +82,11 @@ final class AvroSyntax {
         String name = String.valueOf(refusal.getMessage()).replace("Can't redefine: ", "");
         List<String> place = repeated.get(name);
         return place == null
-                ? new SchemaException.InvalidSchema(Words.reason(refusal))
+                ? new SchemaException.InvalidSchema(Excerpts.reason(refusal))
                 : JsonReader.invalidAt(
                         text,
                         place,
-                        "the type " + Words.clip(name)
+                        "the type " + Excerpts.clip(name)
                                 + " is defined twice, and the definitions differ: use its name the second time");
     }
 
@@ -100,7 +100,7 @@ final class AvroSyntax {
             return "union";
         }
         if (!type.isObject()) {
-            throw invalid("a type is a name, an object or an array, not " + Words.describe(type));
+            throw invalid("a type is a name, an object or an array, not " + Excerpts.describe(type));
         }
         String kind = attribute(type, "type", JsonNode::isTextual, "a string").textValue();
         switch (kind) {
@@ -145,7 +145,7 @@ final class AvroSyntax {
             }
             String name = type(branches.get(i), namespace);
             if (!names.add(name)) {
-                throw invalid("the union has the type " + Words.clip(name) + " twice");
+                throw invalid("the union has the type " + Excerpts.clip(name) + " twice");
             }
             path.removeLast();
         }
@@ -164,8 +164,9 @@ final class AvroSyntax {
         checkName(full.substring(dot + 1));
         if (full.length() > Parsing.MAX_NAME_LENGTH
                 || (checksNames && !NAMESPACE.matcher(namespace).matches())) {
-            throw invalid("the namespace '" + Words.clip(namespace) + "' is not allowed: use letters, digits, '_' and"
-                    + " '.', and at most " + Parsing.MAX_NAME_LENGTH + " characters with the name");
+            throw invalid(
+                    "the namespace '" + Excerpts.clip(namespace) + "' is not allowed: use letters, digits, '_' and"
+                            + " '.', and at most " + Parsing.MAX_NAME_LENGTH + " characters with the name");
         }
         ownNames.add(full);
         if (!defined.add(full)) {
@@ -200,7 +201,7 @@ final class AvroSyntax {
         for (int i = 0; i < symbols.size(); i++) {
             path.add(Integer.toString(i));
             if (!symbols.get(i).isTextual()) {
-                throw invalid("a symbol is a string, not " + Words.describe(symbols.get(i)));
+                throw invalid("a symbol is a string, not " + Excerpts.describe(symbols.get(i)));
             }
             checkUnique(symbols.get(i).textValue(), names, "symbol");
             path.removeLast();
@@ -214,15 +215,15 @@ final class AvroSyntax {
     private void checkUnique(String name, Set<String> names, String what) {
         checkName(name);
         if (!names.add(name)) {
-            throw invalid("the " + what + " '" + Words.clip(name) + "' occurs twice");
+            throw invalid("the " + what + " '" + Excerpts.clip(name) + "' occurs twice");
         }
     }
 
     private void checkName(String name) {
         if (name.length() > Parsing.MAX_NAME_LENGTH
                 || (checksNames && !NAME.matcher(name).matches())) {
-            throw invalid("the name '" + Words.clip(name) + "' is not allowed: use at most " + Parsing.MAX_NAME_LENGTH
-                    + " letters, digits and '_', and begin with no digit");
+            throw invalid("the name '" + Excerpts.clip(name) + "' is not allowed: use at most "
+                    + Parsing.MAX_NAME_LENGTH + " letters, digits and '_', and begin with no digit");
         }
     }
 
@@ -233,7 +234,7 @@ final class AvroSyntax {
         }
         if (!isValid.test(value)) {
             path.add(key);
-            throw invalid("\"" + key + "\" must be " + expected + ", not " + Words.describe(value));
+            throw invalid("\"" + key + "\" must be " + expected + ", not " + Excerpts.describe(value));
         }
         return value;
     }

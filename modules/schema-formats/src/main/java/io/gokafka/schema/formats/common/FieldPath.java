@@ -48,7 +48,7 @@ public final class FieldPath {
             if (text.length() > LONGEST) {
                 return ".." + text;
             }
-            String name = Words.clip(path.step.toString());
+            String name = Excerpts.clip(path.step.toString());
             text.insert(0, path.inBrackets ? "[" + name + "]" : path.parent.parent == null ? name : "." + name);
         }
         return text.toString();

@@ -57,7 +57,7 @@ public final class JsonReader {
             return read(text, true);
         } catch (Unreadable e) {
             SchemaException invalid = new SchemaException.InvalidSchema(e.line, e.column, e.problem);
-            throw e.isLimit ? new SchemaException.LimitExceeded(Words.reason(invalid)) : invalid;
+            throw e.isLimit ? new SchemaException.LimitExceeded(Excerpts.reason(invalid)) : invalid;
         }
     }
 
@@ -210,8 +210,8 @@ public final class JsonReader {
             super(null, null, false, false);
             line = Math.max(1, place.getLineNr());
             column = Math.max(1, place.getColumnNr());
-            problem =
-                    Words.clipMessage(HINTS.matcher(cause.getOriginalMessage()).replaceAll(""));
+            problem = Excerpts.clipMessage(
+                    HINTS.matcher(cause.getOriginalMessage()).replaceAll(""));
             isLimit = cause instanceof StreamConstraintsException;
         }
     }

@@ -17,7 +17,7 @@ public final class Parsing {
         } catch (SchemaException e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new SchemaException.InvalidSchema(Words.reason(e));
+            throw new SchemaException.InvalidSchema(Excerpts.reason(e));
         } catch (StackOverflowError e) {
             throw new SchemaException.LimitExceeded("the schema's types are nested too deeply");
         }
@@ -35,6 +35,6 @@ public final class Parsing {
     /** The refusal of a schema because of a mistake in a reference. */
     public static SchemaException.InvalidSchema ofReference(String name, SchemaException.InvalidSchema mistake) {
         return new SchemaException.InvalidSchema(
-                "in the reference '" + Words.clip(name) + "': " + mistake.getMessage());
+                "in the reference '" + Excerpts.clip(name) + "': " + mistake.getMessage());
     }
 }

@@ -28,7 +28,7 @@ public final class Records {
     public static void checkNoMessage(Optional<String> message, String format) {
         if (message.isPresent()) {
             throw FieldPath.ROOT.invalid("a schema of the type " + format + " has no message '"
-                    + Words.clip(message.get()) + "': leave the message's name out");
+                    + Excerpts.clip(message.get()) + "': leave the message's name out");
         }
     }
 

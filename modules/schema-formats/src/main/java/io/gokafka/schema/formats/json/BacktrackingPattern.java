@@ -1,7 +1,7 @@
 package io.gokafka.schema.formats.json;
 
 import io.gokafka.api.schema.SchemaException;
-import io.gokafka.schema.formats.common.Words;
+import io.gokafka.schema.formats.common.Excerpts;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -89,7 +89,7 @@ final class BacktrackingPattern {
     }
 
     private SchemaException cannotRun(String why) {
-        return new SchemaException.LimitExceeded("the pattern '" + Words.clip(regex) + "' " + why
+        return new SchemaException.LimitExceeded("the pattern '" + Excerpts.clip(regex) + "' " + why
                 + ", so it cannot be checked: write the pattern without look-arounds and back-references");
     }
 

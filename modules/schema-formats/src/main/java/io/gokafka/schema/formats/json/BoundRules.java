@@ -1,9 +1,9 @@
 package io.gokafka.schema.formats.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Findings;
-import io.gokafka.schema.formats.common.Words;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ record BoundRules(JsonComparison comparison, Subschema reader, Writes writes, Fi
         }
 
         String text() {
-            return "\"" + keyword + "\": " + Words.describe(written);
+            return "\"" + keyword + "\": " + Excerpts.describe(written);
         }
     }
 

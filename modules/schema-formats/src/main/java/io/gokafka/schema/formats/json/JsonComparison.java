@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Findings;
-import io.gokafka.schema.formats.common.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -96,7 +96,7 @@ final class JsonComparison {
                     && writes.parts().stream()
                             .allMatch(part -> Validator.firstViolation(part, value, effort)
                                     .isEmpty())) {
-                refused.add(Words.describe(value));
+                refused.add(Excerpts.describe(value));
                 keyword = violation.get().keyword();
             }
         }
@@ -104,7 +104,7 @@ final class JsonComparison {
             findings.add(
                     path,
                     keyword.equals("enum") || keyword.equals("const") ? "ENUM_ARRAY_NARROWED" : "VALUE_REFUSED",
-                    "\"" + keyword + "\" of " + findings.reader() + " refuses " + Words.list(refused) + ", which "
+                    "\"" + keyword + "\" of " + findings.reader() + " refuses " + Excerpts.list(refused) + ", which "
                             + findings.writer() + " allows",
                     findings.either("keep allowing these values", "do not add these values"));
         }

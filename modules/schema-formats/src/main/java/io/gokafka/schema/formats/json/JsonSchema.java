@@ -8,13 +8,13 @@ import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.schema.formats.common.Digest;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Findings;
 import io.gokafka.schema.formats.common.JsonReader;
 import io.gokafka.schema.formats.common.JsonWriter;
 import io.gokafka.schema.formats.common.Records;
 import io.gokafka.schema.formats.common.UnusableSchema;
-import io.gokafka.schema.formats.common.Words;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -101,7 +101,7 @@ final class JsonSchema implements ParsedSchema {
                         throw violation.path().invalid(violation.problem());
                     });
         } catch (SchemaException.LimitExceeded e) {
-            throw FieldPath.ROOT.invalid(Words.reason(e));
+            throw FieldPath.ROOT.invalid(Excerpts.reason(e));
         }
         return escapeLoneSurrogates(JsonWriter.compact(value));
     }

@@ -6,11 +6,11 @@ import io.gokafka.api.schema.ReferencedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.JsonReader;
 import io.gokafka.schema.formats.common.JsonWriter;
 import io.gokafka.schema.formats.common.Parsing;
 import io.gokafka.schema.formats.common.UnusableSchema;
-import io.gokafka.schema.formats.common.Words;
 import java.util.List;
 
 /** The schema type {@code JSON}: JSON Schema, from draft 4 to draft 2020-12. */
@@ -39,7 +39,7 @@ public final class JsonSchemaFormat implements SchemaFormat {
             if (!tree.isObject()) {
                 throw e;
             }
-            return new UnusableSchema(JSON, JsonWriter.compact(tree), Words.reason(e));
+            return new UnusableSchema(JSON, JsonWriter.compact(tree), Excerpts.reason(e));
         }
     }
 }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gokafka.api.schema.ReferencedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.JsonReader;
 import io.gokafka.schema.formats.common.Parsing;
 import io.gokafka.schema.formats.common.Records;
-import io.gokafka.schema.formats.common.Words;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -87,7 +87,7 @@ final class Resolver {
             return json.booleanValue() ? Subschema.TRUE : Subschema.FALSE;
         }
         if (!json.isObject()) {
-            throw place.invalid("a schema is an object, true or false, not " + Words.describe(json));
+            throw place.invalid("a schema is an object, true or false, not " + Excerpts.describe(json));
         }
         Subschema known = byJson.get(json);
         if (known != null) {
@@ -147,11 +147,11 @@ final class Resolver {
         if (resource == null) {
             throw reference
                     .place()
-                    .invalid("'" + Words.clip(name) + "' is not among the references, and is never fetched:"
+                    .invalid("'" + Excerpts.clip(name) + "' is not among the references, and is never fetched:"
                             + " register that schema, and add a reference with this name");
         }
         return find(resource, fragment(uri))
-                .orElseThrow(() -> reference.place().invalid("there is no schema at '" + Words.clip(uri) + "'"));
+                .orElseThrow(() -> reference.place().invalid("there is no schema at '" + Excerpts.clip(uri) + "'"));
     }
 
     private Optional<Subschema> find(Resource resource, String fragment) {

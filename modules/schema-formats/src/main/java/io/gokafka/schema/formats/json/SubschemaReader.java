@@ -1,6 +1,6 @@
 package io.gokafka.schema.formats.json;
 
-import io.gokafka.schema.formats.common.Words;
+import io.gokafka.schema.formats.common.Excerpts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,8 +63,8 @@ final class SubschemaReader {
 
     private Place checked(Place value, Keyword.Value kind) {
         if (!kind.fits(value.json(), draft)) {
-            throw value.invalid("\"" + Words.clip(value.step()) + "\" must be " + kind.description() + ", not "
-                    + Words.describe(value.json()));
+            throw value.invalid("\"" + Excerpts.clip(value.step()) + "\" must be " + kind.description() + ", not "
+                    + Excerpts.describe(value.json()));
         }
         return value;
     }
@@ -80,7 +80,7 @@ final class SubschemaReader {
         object.json().fieldNames().forEachRemaining(key -> {
             if (object.step().equals("patternProperties") && !Patterns.isValid(key)) {
                 throw object.at(key)
-                        .invalid("'" + Words.clip(key) + "' must be " + Keyword.Value.PATTERN.description());
+                        .invalid("'" + Excerpts.clip(key) + "' must be " + Keyword.Value.PATTERN.description());
             }
             schemas.put(key, children.apply(object.at(key)));
         });

@@ -18,8 +18,8 @@ import com.networknt.schema.path.NodePath;
 import com.networknt.schema.resource.InputStreamSource;
 import com.networknt.schema.resource.SchemaLoader;
 import io.gokafka.api.schema.SchemaException;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
-import io.gokafka.schema.formats.common.Words;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,7 +80,7 @@ final class Validator {
         } catch (StackOverflowError e) {
             throw new SchemaException.LimitExceeded("the value and its JSON Schema are nested too deeply");
         } catch (com.networknt.schema.SchemaException | ArithmeticException e) {
-            throw new SchemaException.LimitExceeded("the JSON Schema cannot be applied: " + Words.reason(e));
+            throw new SchemaException.LimitExceeded("the JSON Schema cannot be applied: " + Excerpts.reason(e));
         }
     }
 
@@ -116,7 +116,7 @@ final class Validator {
         if (error.getProperty() != null) {
             path = path.field(error.getProperty());
         }
-        return new Violation(path, String.valueOf(error.getKeyword()), Words.clipMessage(error.getMessage()));
+        return new Violation(path, String.valueOf(error.getKeyword()), Excerpts.clipMessage(error.getMessage()));
     }
 
     private static JsonNode document(Subschema schema) {

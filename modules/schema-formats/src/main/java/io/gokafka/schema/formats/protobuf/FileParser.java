@@ -5,7 +5,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import io.gokafka.api.schema.SchemaException;
-import io.gokafka.schema.formats.common.Words;
+import io.gokafka.schema.formats.common.Excerpts;
 import java.util.Set;
 
 /** Parses the text of a {@code .proto} file: proto2, proto3, or the edition 2023. */
@@ -85,7 +85,7 @@ final class FileParser {
         } else if (!isEdition && value.equals("proto3")) {
             file.setSyntax(value);
         } else if (isEdition || !value.equals("proto2")) {
-            throw place.invalid("'" + Words.clip(value)
+            throw place.invalid("'" + Excerpts.clip(value)
                     + "' is not supported: use the syntax \"proto2\" or \"proto3\", or the edition \"2023\"");
         }
         tokens.expect(";");

@@ -17,7 +17,7 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import io.gokafka.schema.formats.common.Words;
+import io.gokafka.schema.formats.common.Excerpts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -51,7 +51,7 @@ final class Linker {
             new ProtoChecks(parsed, strictness).check(file);
             return file;
         } catch (DescriptorValidationException e) {
-            throw parsed.invalid(e.getProblemSymbolName(), Words.reason(e));
+            throw parsed.invalid(e.getProblemSymbolName(), Excerpts.reason(e));
         }
     }
 
@@ -63,10 +63,10 @@ final class Linker {
                     .or(() -> Imports.standIn(path, strictness))
                     .orElseThrow(() -> parsed.invalid(
                             key,
-                            "the import \"" + Words.clip(path) + "\" is not among the references: register that"
+                            "the import \"" + Excerpts.clip(path) + "\" is not among the references: register that"
                                     + " file, and add a reference with this name"));
             if (found.put(path, file) != null && strictness == Strictness.NEW) {
-                throw parsed.invalid(key, "\"" + Words.clip(path) + "\" is imported twice");
+                throw parsed.invalid(key, "\"" + Excerpts.clip(path) + "\" is imported twice");
             }
         }
         return found.values().toArray(FileDescriptor[]::new);
@@ -152,7 +152,8 @@ final class Linker {
         } catch (TextFormat.ParseException e) {
             throw parsed.invalid(
                     definition,
-                    "an option is wrong: " + POSITION.matcher(Words.reason(e)).replaceAll(""));
+                    "an option is wrong: "
+                            + POSITION.matcher(Excerpts.reason(e)).replaceAll(""));
         }
     }
 }

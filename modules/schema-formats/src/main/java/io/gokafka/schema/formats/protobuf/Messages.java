@@ -5,8 +5,8 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import io.gokafka.schema.formats.common.ByteInput;
 import io.gokafka.schema.formats.common.ByteOutput;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
-import io.gokafka.schema.formats.common.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,9 +62,10 @@ final class Messages {
                         all.stream().filter(type -> type.getFullName().equals(name.get())),
                         all.stream().filter(type -> localName(type).equals(name.get())))
                 .findFirst()
-                .orElseThrow(() -> FieldPath.ROOT.invalid("the schema has no message '" + Words.clip(name.get())
+                .orElseThrow(() -> FieldPath.ROOT.invalid("the schema has no message '" + Excerpts.clip(name.get())
                         + "'; its messages are "
-                        + Words.list(all.stream().map(Descriptor::getFullName).toList())));
+                        + Excerpts.list(
+                                all.stream().map(Descriptor::getFullName).toList())));
     }
 
     static void writeIndexes(Descriptor message, ByteOutput out) {

@@ -11,7 +11,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.gokafka.api.schema.SchemaException;
-import io.gokafka.schema.formats.common.Words;
+import io.gokafka.schema.formats.common.Excerpts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -149,7 +149,7 @@ final class Options {
                     ? options
                     : options.getParserForType().parseFrom(options.toByteString(), extensions);
         } catch (InvalidProtocolBufferException e) {
-            throw new SchemaException.InvalidSchema("an option does not fit its definition: " + Words.reason(e));
+            throw new SchemaException.InvalidSchema("an option does not fit its definition: " + Excerpts.reason(e));
         }
     }
 

@@ -4,8 +4,8 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.gokafka.api.schema.SchemaException;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.Parsing;
-import io.gokafka.schema.formats.common.Words;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -33,7 +33,7 @@ record ParsedFile(FileDescriptorProto proto, Map<String, Tokens.Token> places, P
 
     private static int checkedLength(int prefix, String name) {
         if (prefix + name.length() > Parsing.MAX_NAME_LENGTH) {
-            throw new SchemaException.LimitExceeded("the full name of '" + Words.clip(name) + "' is longer than "
+            throw new SchemaException.LimitExceeded("the full name of '" + Excerpts.clip(name) + "' is longer than "
                     + Parsing.MAX_NAME_LENGTH + " characters");
         }
         return prefix + name.length() + 1;

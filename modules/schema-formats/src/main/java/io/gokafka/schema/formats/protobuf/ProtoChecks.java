@@ -9,7 +9,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
-import io.gokafka.schema.formats.common.Words;
+import io.gokafka.schema.formats.common.Excerpts;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Locale;
@@ -117,7 +117,7 @@ final class ProtoChecks {
 
     private void refuseAlways(boolean isWrong, GenericDescriptor definition, String problem) {
         if (isWrong) {
-            throw parsed.invalid(definition.getFullName(), Words.clip(definition.getFullName()) + ": " + problem);
+            throw parsed.invalid(definition.getFullName(), Excerpts.clip(definition.getFullName()) + ": " + problem);
         }
     }
 }

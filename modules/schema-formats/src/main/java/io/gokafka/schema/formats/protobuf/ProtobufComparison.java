@@ -5,9 +5,9 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Findings;
-import io.gokafka.schema.formats.common.Words;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -197,7 +197,7 @@ final class ProtobufComparison {
                     pathOf(oneof),
                     "MULTIPLE_FIELDS_MOVED_TO_ONEOF",
                     "the fields "
-                            + Words.list(
+                            + Excerpts.list(
                                     moved.stream().map(FieldDescriptor::getName).toList())
                             + " exclude each other in " + findings.reader() + ", but " + findings.writer()
                             + " can set them together",

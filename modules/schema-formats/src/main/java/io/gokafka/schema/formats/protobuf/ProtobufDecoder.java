@@ -12,11 +12,11 @@ import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.schema.formats.common.BoundedText;
 import io.gokafka.schema.formats.common.ByteInput;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.JsonReader;
 import io.gokafka.schema.formats.common.JsonWriter;
 import io.gokafka.schema.formats.common.Records;
-import io.gokafka.schema.formats.common.Words;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -64,7 +64,7 @@ final class ProtobufDecoder {
         } catch (SchemaException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
-            throw FieldPath.ROOT.invalid(Words.reason(e));
+            throw FieldPath.ROOT.invalid(Excerpts.reason(e));
         }
         // The library escapes characters such as '=' and '<', which a search in the text would miss.
         return JsonWriter.compact(JsonReader.record(json.toString()));
@@ -83,14 +83,15 @@ final class ProtobufDecoder {
         try {
             any = Any.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw path.invalid(Words.reason(e));
+            throw path.invalid(Excerpts.reason(e));
         }
         String name = any.getTypeUrl().substring(any.getTypeUrl().lastIndexOf('/') + 1);
         Descriptor packed = types.find(name);
         if (packed != null) {
             message(packed, any.getValue().asReadOnlyByteBuffer(), path, depth + 1);
         } else if (!name.isEmpty()) {
-            throw path.invalid("the Any holds the type '" + Words.clip(name) + "', which the schema does not import");
+            throw path.invalid(
+                    "the Any holds the type '" + Excerpts.clip(name) + "', which the schema does not import");
         }
     }
 

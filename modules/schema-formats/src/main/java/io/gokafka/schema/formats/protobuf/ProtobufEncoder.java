@@ -12,11 +12,11 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import io.gokafka.api.schema.SchemaException;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.JsonWriter;
 import io.gokafka.schema.formats.common.Parsing;
 import io.gokafka.schema.formats.common.Records;
-import io.gokafka.schema.formats.common.Words;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ final class ProtobufEncoder {
             return message.build().toByteArray();
         } catch (InvalidProtocolBufferException | RuntimeException e) {
             new ProtobufEncoder(parser, true).message(type, value, FieldPath.ROOT);
-            throw FieldPath.ROOT.invalid(Words.reason(e));
+            throw FieldPath.ROOT.invalid(Excerpts.reason(e));
         }
     }
 
@@ -67,7 +67,7 @@ final class ProtobufEncoder {
             FieldDescriptor field = shape.byName().get(entry.getKey());
             if (field == null) {
                 throw at.invalid("the message " + type.getName() + " has no such field; its fields are "
-                        + Words.list(type.getFields().stream()
+                        + Excerpts.list(type.getFields().stream()
                                 .map(FieldDescriptor::getName)
                                 .toList()));
             }
@@ -148,7 +148,7 @@ final class ProtobufEncoder {
             parser.merge(JsonWriter.compact(alone), DynamicMessage.newBuilder(field.getContainingType()));
         } catch (InvalidProtocolBufferException | RuntimeException e) {
             throw field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                    ? path.invalid(Words.reason(e))
+                    ? path.invalid(Excerpts.reason(e))
                     : mismatch(expected(field), value, path);
         }
     }
@@ -157,7 +157,7 @@ final class ProtobufEncoder {
         return switch (field.getJavaType()) {
             case ENUM ->
                 "one of "
-                        + Words.list(field.getEnumType().getValues().stream()
+                        + Excerpts.list(field.getEnumType().getValues().stream()
                                 .map(EnumValueDescriptor::getName)
                                 .toList());
             case BYTE_STRING -> "bytes in Base64";
@@ -177,6 +177,6 @@ final class ProtobufEncoder {
     }
 
     private static SchemaException mismatch(String expected, JsonNode value, FieldPath path) {
-        return path.invalid("expected " + expected + ", but found " + Words.describe(value));
+        return path.invalid("expected " + expected + ", but found " + Excerpts.describe(value));
     }
 }

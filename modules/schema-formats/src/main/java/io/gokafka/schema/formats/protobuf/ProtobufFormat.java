@@ -5,9 +5,9 @@ import io.gokafka.api.schema.ReferencedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaLimits;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.Parsing;
 import io.gokafka.schema.formats.common.UnusableSchema;
-import io.gokafka.schema.formats.common.Words;
 import java.util.List;
 
 /** The schema type {@code PROTOBUF}. A schema is the text of a {@code .proto} file, or its {@code FileDescriptorProto} in Base64. */
@@ -35,7 +35,7 @@ public final class ProtobufFormat implements SchemaFormat {
             if (!FileParser.isWellFormed(text)) {
                 throw e;
             }
-            return new UnusableSchema(PROTOBUF, text, Words.reason(e));
+            return new UnusableSchema(PROTOBUF, text, Excerpts.reason(e));
         }
     }
 

@@ -3,8 +3,8 @@ package io.gokafka.schema.formats.protobuf;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.gokafka.api.schema.SchemaException;
+import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.Parsing;
-import io.gokafka.schema.formats.common.Words;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -120,7 +120,7 @@ final class Tokens {
 
     SchemaException unexpected(String expected) {
         return current.invalid("expected " + expected + ", but found "
-                + (atEnd() ? "the end of the text" : "'" + Words.clip(current.text()) + "'"));
+                + (atEnd() ? "the end of the text" : "'" + Excerpts.clip(current.text()) + "'"));
     }
 
     String identifier() {
@@ -164,7 +164,7 @@ final class Tokens {
         }
         checkLength(name, first);
         if (!NAME.matcher(name).matches()) {
-            throw first.invalid("'" + Words.clip(name) + "' is not a name");
+            throw first.invalid("'" + Excerpts.clip(name) + "' is not a name");
         }
         if (previous.end() - first.start() != name.length()) {
             spelling.replace(first.start(), previous.end(), name);
@@ -210,7 +210,7 @@ final class Tokens {
                 bytes = bytes.concat(TextFormat.unescapeBytes(
                         token.text().substring(1, token.text().length() - 1)));
             } catch (TextFormat.InvalidEscapeSequenceException e) {
-                throw token.invalid(Words.reason(e));
+                throw token.invalid(Excerpts.reason(e));
             }
         }
         return bytes;

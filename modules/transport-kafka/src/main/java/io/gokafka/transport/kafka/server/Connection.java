@@ -45,7 +45,7 @@ final class Connection {
     private final String remote;
     private final Dispatcher dispatcher;
     private final StrangersLog strangers;
-    private final Signpost signpost;
+    private final WrongProtocolReply wrongProtocolReply;
     private final Consumer<Connection> onEnd;
     private final Progress progress;
     private final NewLogin newLogin;
@@ -77,7 +77,7 @@ final class Connection {
         this.limits = limits;
         remote = admission.remote();
         this.strangers = limits.strangers();
-        this.signpost = limits.signpost();
+        this.wrongProtocolReply = limits.wrongProtocolReply();
         link = new Link(channel, received, admission, entrance);
         throttle = new Throttle(entrance.security().quotas(), limits.nanos());
         dispatcher = new Dispatcher(entrance.endpoint(), entrance.security().rights(), throttle);
@@ -125,7 +125,7 @@ final class Connection {
             return;
         }
         try {
-            signpost.answer(channel, why.protocol().get(), remote, link.isPlain());
+            wrongProtocolReply.answer(channel, why.protocol().get(), remote, link.isPlain());
         } catch (InterruptedException e) {
             LOG.log(Level.DEBUG, "{0} is not told of its mistake: {1}", remote, e.getMessage());
         }

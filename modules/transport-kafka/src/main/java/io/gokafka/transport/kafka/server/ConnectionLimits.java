@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * @param memory of requests in progress
  * @param memoryWithoutRights the same for users who have no right at all, so that their requests keep no other request waiting
  * @param strangers says why connections were closed
- * @param signpost answers clients of other protocols
+ * @param wrongProtocolReply answers clients of other protocols
  * @param nanos as {@link System#nanoTime}
  */
 record ConnectionLimits(
@@ -17,5 +17,5 @@ record ConnectionLimits(
         RequestMemory memory,
         RequestMemory memoryWithoutRights,
         StrangersLog strangers,
-        Signpost signpost,
+        WrongProtocolReply wrongProtocolReply,
         LongSupplier nanos) {}

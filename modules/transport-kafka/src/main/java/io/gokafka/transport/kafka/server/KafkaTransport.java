@@ -56,7 +56,7 @@ public final class KafkaTransport implements Transport {
                 new RequestMemory(settings.maxInFlightBytes(), System::nanoTime),
                 new RequestMemory(4 * PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS, System::nanoTime),
                 new StrangersLog(System::nanoTime, BETWEEN_LINES),
-                new Signpost(broker, settings.grpc(), System::nanoTime),
+                new WrongProtocolReply(broker, settings.grpc(), System::nanoTime),
                 System::nanoTime);
         Connections connections = new Connections(
                 FileDescriptors.connections("kafka-max-connections", settings.maxConnections(), 3), limits, security);

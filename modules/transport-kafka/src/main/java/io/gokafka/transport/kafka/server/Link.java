@@ -81,7 +81,7 @@ final class Link {
             }
             entrance.security().handshakeFailed(remote, e);
             socket.shutdownOutput();
-            Signpost.awaitEnd(socket.socket()); // a reset would take the alert with it
+            WrongProtocolReply.awaitEnd(socket.socket()); // a reset would take the alert with it
             throw e;
         }
     }
@@ -119,7 +119,7 @@ final class Link {
     void refuse(LargeLoginException why) throws IOException {
         refused(String.valueOf(why.getMessage()));
         answerBare(why.answer());
-        Signpost.awaitEnd(socket.socket());
+        WrongProtocolReply.awaitEnd(socket.socket());
     }
 
     /** Empty until the client has {@linkplain #enter entered}. */

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * Memory that all connections share. Whoever takes some waits while there is not enough, which slows its peer down. Fair, so that
  * large requests are not passed by small ones for ever.
  *
- * <p>At least half of it is for requests that come at once: one that is large, or that a slow link brings, needs one of the {@link Turns}
+ * <p>At least half of it is for requests that come at once: one that is large, or that a slow link brings, needs a grant of {@link SlowRequestMemory}
  * first, which have the other half.
  *
  * <p>Safe for use by several threads.
@@ -23,7 +23,7 @@ final class RequestMemory {
 
     private final int half;
     private final Semaphore free;
-    private final Turns turns;
+    private final SlowRequestMemory slowMemory;
 
     /** Shows in the account of the heap what {@link #free} has given out. */
     private final MemoryBudget budget;
@@ -32,11 +32,11 @@ final class RequestMemory {
     RequestMemory(int capacity, LongSupplier nanos) {
         half = capacity / 2;
         free = new Semaphore(capacity, true);
-        turns = new Turns(half, nanos);
+        slowMemory = new SlowRequestMemory(half, nanos);
         budget = MemoryAccount.HEAP.separate("kafka-requests", capacity);
     }
 
-    /** Whether a request can have its memory without a turn. */
+    /** Whether a request can have its memory without a grant. */
     boolean isAtOnce(long bytes, Duration expected) {
         return bytes <= half && expected.compareTo(AT_ONCE) <= 0;
     }
@@ -54,16 +54,16 @@ final class RequestMemory {
      * one such at a time.
      *
      * @param expected how long it will take to arrive
-     * @param cutOff ends the request's connection, as {@link Turns#take} says
+     * @param cutOff ends the request's connection, as {@link SlowRequestMemory#take} says
      */
     Share takeInTurn(long bytes, Duration expected, Runnable cutOff) throws InterruptedException {
         int share = (int) Math.min(bytes, half);
-        Turns.Turn turn = turns.take(share, expected, cutOff);
+        SlowRequestMemory.Grant grant = slowMemory.take(share, expected, cutOff);
         try {
             free.acquire(share);
-            return new Share(share, Optional.of(turn));
+            return new Share(share, Optional.of(grant));
         } catch (InterruptedException e) {
-            turn.close();
+            grant.close();
             throw e;
         }
     }
@@ -81,12 +81,12 @@ final class RequestMemory {
     /** Bytes that were taken. */
     final class Share implements AutoCloseable {
         private final int bytes;
-        private final Optional<Turns.Turn> turn;
+        private final Optional<SlowRequestMemory.Grant> grant;
         private final AtomicBoolean released = new AtomicBoolean();
 
-        private Share(int bytes, Optional<Turns.Turn> turn) {
+        private Share(int bytes, Optional<SlowRequestMemory.Grant> grant) {
             this.bytes = bytes;
-            this.turn = turn;
+            this.grant = grant;
             budget.add(bytes);
         }
 
@@ -97,7 +97,7 @@ final class RequestMemory {
 
         /** The request is complete: another slow one may have its turn, unless this one is so large that its memory counts in part only. */
         void arrived() {
-            turn.ifPresent(bytes < half ? Turns.Turn::close : Turns.Turn::arrived);
+            grant.ifPresent(bytes < half ? SlowRequestMemory.Grant::close : SlowRequestMemory.Grant::arrived);
         }
 
         /** Gives them back, once. */
@@ -106,7 +106,7 @@ final class RequestMemory {
             if (released.compareAndSet(false, true)) {
                 budget.giveBack(bytes);
                 free.release(bytes);
-                turn.ifPresent(Turns.Turn::close);
+                grant.ifPresent(SlowRequestMemory.Grant::close);
             }
         }
     }

@@ -23,7 +23,7 @@ final class Attendance {
         LiveMember member = present(request.memberId(), request.instanceId(), request.generation());
         member.renewSession(group.rules().times());
         if (group.phase().isJoining()) {
-            throw Refusals.rebalancing(group.name());
+            throw ClassicGroupErrors.rebalancing(group.name());
         }
         return new ClassicHeartbeat.Result();
     }
@@ -38,7 +38,7 @@ final class Attendance {
         LiveMember member = present(id, by.flatMap(CommitOffsets.Member::instanceId), generation);
         if (group.phase() instanceof Phase.Completing && !inTransaction) {
             // It is a member, but has not got its assignment: it cannot know what to commit.
-            throw Refusals.rebalancing(group.name());
+            throw ClassicGroupErrors.rebalancing(group.name());
         }
         member.renewSession(group.rules().times());
     }
@@ -78,7 +78,7 @@ final class Attendance {
     private LiveMember leaver(LeaveGroup.Member leaving) {
         if (leaving.id().isEmpty() && leaving.instanceId().isPresent()) {
             return roster.named(leaving.instanceId().get())
-                    .orElseThrow(() -> Refusals.unknownMember(
+                    .orElseThrow(() -> ClassicGroupErrors.unknownMember(
                             group.name(), leaving.instanceId().get()));
         }
         return roster.checked(leaving.id(), leaving.instanceId());
@@ -87,7 +87,7 @@ final class Attendance {
     private LiveMember present(String id, Optional<String> instance, int generation) {
         LiveMember member = roster.checked(id, instance);
         if (generation != group.generation()) {
-            throw Refusals.generation(group.name(), generation, group.generation());
+            throw ClassicGroupErrors.illegalGeneration(group.name(), generation, group.generation());
         }
         return member;
     }

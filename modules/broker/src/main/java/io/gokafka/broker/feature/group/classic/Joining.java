@@ -45,7 +45,7 @@ final class Joining {
             return add(id);
         }
         if (roster.pending().size() >= group.rules().maxMembers()) {
-            throw Refusals.full(group.name(), roster.pending().size() + " members are about to join");
+            throw ClassicGroupErrors.full(group.name(), roster.pending().size() + " members are about to join");
         }
         roster.pending().put(id, group.rules().times().in(request.sessionTimeout()));
         return CompletableFuture.completedFuture(new JoinGroup.MemberIdRequired(id));
@@ -60,14 +60,14 @@ final class Joining {
     private CompletableFuture<JoinGroup.Result> known() {
         if (roster.pending().containsKey(request.memberId())) {
             if (request.instanceId().isPresent()) {
-                throw Refusals.unknownMember(group.name(), request.memberId());
+                throw ClassicGroupErrors.unknownMember(group.name(), request.memberId());
             }
             return add(request.memberId());
         }
         LiveMember member = roster.checked(request.memberId(), request.instanceId());
         boolean same = member.about().canTheSame(request.protocols());
         return switch (group.phase()) {
-            case Phase.Empty e -> throw Refusals.unknownMember(group.name(), member.id);
+            case Phase.Empty e -> throw ClassicGroupErrors.unknownMember(group.name(), member.id);
             // It has perhaps not got the answer; the generation is the same.
             case Phase.Completing c when same -> present(member);
             case Phase.Stable s when same && !roster.isLeader(member) -> present(member);
@@ -111,7 +111,7 @@ final class Joining {
         LiveMember successor = LiveMember.known(id, about, group.rules().times());
         successor.owesSync(former.owesSync());
         roster.replace(former, successor);
-        former.fail(Refusals.fenced(group.name(), request.instanceId().orElseThrow()));
+        former.fail(ClassicGroupErrors.fenced(group.name(), request.instanceId().orElseThrow()));
         boolean sameProtocol = group.protocol().equals(Optional.of(Protocols.choose(roster.abouts())));
         if (group.phase() instanceof Phase.Stable && sameProtocol) {
             group.store(new Storing.Change(group.toGeneration()));
@@ -169,7 +169,7 @@ final class Joining {
         };
         if (!room) {
             roster.pending().remove(id);
-            throw Refusals.full(group.name(), max + " members are the most that is allowed");
+            throw ClassicGroupErrors.full(group.name(), max + " members are the most that is allowed");
         }
     }
 
@@ -186,18 +186,18 @@ final class Joining {
     private void checkProtocols() {
         List<JoinGroup.Protocol> protocols = request.protocols();
         if (request.protocolType().isEmpty() || protocols.isEmpty()) {
-            throw Refusals.inconsistent(group.name(), "a member must name a protocol type and a protocol");
+            throw ClassicGroupErrors.inconsistent(group.name(), "a member must name a protocol type and a protocol");
         }
         if (roster.isEmpty()) {
             return;
         }
         if (!request.protocolType().equals(group.protocolType())) {
-            throw Refusals.inconsistent(
+            throw ClassicGroupErrors.inconsistent(
                     group.name(),
                     "its members are '" + group.protocolType() + "', not '" + request.protocolType() + "'");
         }
         if (!Protocols.fit(roster.abouts(), protocols)) {
-            throw Refusals.inconsistent(
+            throw ClassicGroupErrors.inconsistent(
                     group.name(),
                     "no protocol is known to all its members and to one that knows "
                             + protocols.stream().map(JoinGroup.Protocol::name).toList());
@@ -212,7 +212,7 @@ final class Joining {
             }
         }
         if (bytes > ClassicLimits.MAX_GENERATION) {
-            throw Refusals.full(
+            throw ClassicGroupErrors.full(
                     group.name(),
                     "its members' metadata would take " + bytes + " bytes, at most " + ClassicLimits.MAX_GENERATION
                             + " are allowed");

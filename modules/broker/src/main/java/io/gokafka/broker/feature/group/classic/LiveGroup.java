@@ -151,7 +151,7 @@ public final class LiveGroup {
                         new RequestException(ErrorCode.UNAVAILABLE, "the assignment of " + name + " was not stored")));
             case Storing.Change c
             when !done -> {
-                failAll(Refusals.rebalancing(name));
+                failAll(ClassicGroupErrors.rebalancing(name));
                 roster.clear();
                 phase = new Phase.Empty();
                 stored.ifPresent(this::load);
@@ -168,7 +168,7 @@ public final class LiveGroup {
         }
         LOG.log(Level.DEBUG, "group {0}: rebalance after generation {1}: {2}", Printable.text(name), generation, why);
         if (phase instanceof Phase.Completing) {
-            roster.members().forEach(m -> m.failSync(Refusals.rebalancing(name), rules.times()));
+            roster.members().forEach(m -> m.failSync(ClassicGroupErrors.rebalancing(name), rules.times()));
         }
         roster.members().forEach(m -> m.owesSync(false));
         if (phase instanceof Phase.Empty) {
@@ -252,7 +252,7 @@ public final class LiveGroup {
     /** It is gone, and told so if it waits. */
     void remove(LiveMember member) {
         roster.remove(member);
-        member.fail(Refusals.unknownMember(name, member.id));
+        member.fail(ClassicGroupErrors.unknownMember(name, member.id));
     }
 
     void store(Storing wanted) {

@@ -79,7 +79,7 @@ public final class LiveGroups {
     public void release(String name) {
         Entry gone = groups.remove(name);
         if (gone != null) {
-            gone.group.failAll(Refusals.rebalancing(name));
+            gone.group.failAll(ClassicGroupErrors.rebalancing(name));
         }
         marked.put(name, false);
     }

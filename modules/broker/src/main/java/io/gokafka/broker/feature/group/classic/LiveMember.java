@@ -88,13 +88,13 @@ final class LiveMember {
 
     /** It waits for the next generation. One that asks twice has given up its first question. */
     CompletableFuture<JoinGroup.Result> waitForGeneration(String group) {
-        failJoin(Refusals.rebalancing(group));
+        failJoin(ClassicGroupErrors.rebalancing(group));
         joining = new CompletableFuture<>();
         return joining;
     }
 
     CompletableFuture<SyncGroup.Result> waitForAssignment(String group) {
-        failSync(Refusals.rebalancing(group));
+        failSync(ClassicGroupErrors.rebalancing(group));
         syncing = new CompletableFuture<>();
         return syncing;
     }

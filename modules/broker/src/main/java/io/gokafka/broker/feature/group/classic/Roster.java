@@ -74,13 +74,13 @@ final class Roster {
         if (instance.isPresent()) {
             String holder = statics.get(instance.get());
             if (holder != null && !holder.equals(id)) {
-                throw Refusals.fenced(group, instance.get());
+                throw ClassicGroupErrors.fenced(group, instance.get());
             }
             if (holder == null) {
-                throw Refusals.unknownMember(group, id);
+                throw ClassicGroupErrors.unknownMember(group, id);
             }
         }
-        return member(id).orElseThrow(() -> Refusals.unknownMember(group, id));
+        return member(id).orElseThrow(() -> ClassicGroupErrors.unknownMember(group, id));
     }
 
     void add(LiveMember member) {

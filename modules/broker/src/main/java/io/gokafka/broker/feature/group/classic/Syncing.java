@@ -24,12 +24,12 @@ final class Syncing {
     CompletableFuture<SyncGroup.Result> decide() {
         LiveMember member = group.roster().checked(request.memberId(), request.instanceId());
         if (request.generation() != group.generation()) {
-            throw Refusals.generation(group.name(), request.generation(), group.generation());
+            throw ClassicGroupErrors.illegalGeneration(group.name(), request.generation(), group.generation());
         }
         checkProtocol(request.protocolType(), group.protocolType());
         checkProtocol(request.protocol(), group.protocol().orElse(""));
         return switch (group.phase()) {
-            case Phase.Empty e -> throw Refusals.unknownMember(group.name(), member.id);
+            case Phase.Empty e -> throw ClassicGroupErrors.unknownMember(group.name(), member.id);
             case Phase.Gathering g -> throw rebalancing(member);
             case Phase.Preparing p -> throw rebalancing(member);
             case Phase.Completing c -> waitFor(member);
@@ -45,7 +45,7 @@ final class Syncing {
 
     private RequestException rebalancing(LiveMember member) {
         member.renewSession(group.rules().times());
-        return Refusals.rebalancing(group.name());
+        return ClassicGroupErrors.rebalancing(group.name());
     }
 
     private CompletableFuture<SyncGroup.Result> waitFor(LiveMember member) {
@@ -79,7 +79,7 @@ final class Syncing {
 
     private void checkProtocol(Optional<String> asked, String present) {
         if (asked.isPresent() && !asked.get().equals(present)) {
-            throw Refusals.inconsistent(group.name(), "it uses '" + present + "', not '" + asked.get() + "'");
+            throw ClassicGroupErrors.inconsistent(group.name(), "it uses '" + present + "', not '" + asked.get() + "'");
         }
     }
 }

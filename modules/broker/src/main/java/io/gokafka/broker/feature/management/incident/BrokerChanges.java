@@ -53,13 +53,15 @@ final class BrokerChanges {
             }
         }
         String reached = "; this broker reaches " + cluster.reachable().size() + " of "
-                + Words.count(cluster.members().size(), "broker");
+                + IncidentText.count(cluster.members().size(), "broker");
         if (!lost.isEmpty()) {
-            log.accept(Level.WARNING, Words.brokersAre(lost) + " unreachable (stopped, frozen or cut off)" + reached);
+            log.accept(
+                    Level.WARNING,
+                    IncidentText.brokersAre(lost) + " unreachable (stopped, frozen or cut off)" + reached);
         }
         if (!back.isEmpty()) {
-            String after = (back.size() == 1 ? "" : "up to ") + Words.time(Duration.ofNanos(longest));
-            log.accept(Level.INFO, Words.brokersAre(back) + " reachable again after " + after + reached);
+            String after = (back.size() == 1 ? "" : "up to ") + IncidentText.time(Duration.ofNanos(longest));
+            log.accept(Level.INFO, IncidentText.brokersAre(back) + " reachable again after " + after + reached);
         }
         return lost.size();
     }

@@ -57,8 +57,8 @@ final class IncidentLog {
                 metadataLeader = leader;
                 log.accept(
                         Level.INFO,
-                        "the metadata has a leader again after " + Words.time(withoutMetadata.length()) + ": broker "
-                                + leader.orElseThrow());
+                        "the metadata has a leader again after " + IncidentText.time(withoutMetadata.length())
+                                + ": broker " + leader.orElseThrow());
             }
         }
         if (leader.isPresent() && !awaitsMetadata) {
@@ -77,10 +77,10 @@ final class IncidentLog {
                 voters.stream().filter(id -> !cluster.reachable().contains(id)).toList();
         int reached = voters.size() - missing.size();
         String state = "the metadata has no leader, so nothing can be created or changed; this broker reaches "
-                + reached + " of its " + Words.count(voters.size(), "voter");
+                + reached + " of its " + IncidentText.count(voters.size(), "voter");
         String advised = reached > voters.size() / 2
-                ? state + ", which is a majority. Look at the disks and logs of " + Words.names(voters)
-                : state + ", which is no majority. Start or reconnect " + Words.names(missing);
+                ? state + ", which is a majority. Look at the disks and logs of " + IncidentText.names(voters)
+                : state + ", which is no majority. Start or reconnect " + IncidentText.names(missing);
         return advised + ". " + RecoveryAdvice.LAST_RESORT;
     }
 
@@ -107,11 +107,12 @@ final class IncidentLog {
     }
 
     private static String state(AffectedPartitions affected, PartitionCensus.Result all, String what) {
-        return affected.count() + " of " + Words.count(all.total(), "partition")
+        return affected.count() + " of " + IncidentText.count(all.total(), "partition")
                 + (affected.count() == 1 ? " is " : " are ") + what + ": " + affected;
     }
 
     private static String summary(Episode episode) {
-        return ", after " + Words.time(episode.length()) + " with up to " + Words.count(episode.peak(), "partition");
+        return ", after " + IncidentText.time(episode.length()) + " with up to "
+                + IncidentText.count(episode.peak(), "partition");
     }
 }

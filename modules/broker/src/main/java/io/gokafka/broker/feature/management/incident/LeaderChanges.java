@@ -35,7 +35,7 @@ final class LeaderChanges {
         }
         gap = gap == 0 || firstChange - loggedAt >= LONGEST_GAP ? SHORTEST_GAP : Math.min(2 * gap, LONGEST_GAP);
         loggedAt = now;
-        String line = Words.count(newLeaders.total(), "change") + " of partition leaders: from " + formerLeaders
+        String line = IncidentText.count(newLeaders.total(), "change") + " of partition leaders: from " + formerLeaders
                 + " to " + newLeaders;
         formerLeaders = new BrokerCounts();
         newLeaders = new BrokerCounts();

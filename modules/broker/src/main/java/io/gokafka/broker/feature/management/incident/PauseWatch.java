@@ -64,7 +64,7 @@ public final class PauseWatch {
     }
 
     private static String line(Duration pause, Duration collections) {
-        return "this broker was frozen for " + Words.time(pause)
+        return "this broker was frozen for " + IncidentText.time(pause)
                 + (collections.multipliedBy(2).compareTo(pause) >= 0
                         ? ", mostly by garbage collection; give it a larger heap (GOKAFKA_HEAP)"
                         : ": the process or its machine was suspended, was swapping, or got no CPU time");

@@ -110,7 +110,7 @@ public final class LocalUsage {
     private List<String> warnings() {
         List<String> warnings = new ArrayList<>(disks.warnings());
         DescribeUsage.Disk disk = disk();
-        if (!space.isThere()) {
+        if (!space.hasFreeSpace()) {
             warnings.add(
                     "Its disk is full, so it refuses records. Delete topics, shorten their retention, or add space.");
         } else if (disk.free() < disk.total() / 10) {

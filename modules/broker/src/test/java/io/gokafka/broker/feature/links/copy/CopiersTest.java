@@ -208,7 +208,7 @@ final class CopiersTest {
     @Test
     void aFullDiskAndASilentSourceAreShownAndPass() {
         try (CopyWorld world = following(Map.of(), plain("a"))) {
-            world.room.fill();
+            world.freeSpace.fill();
             world.append(plain("b"));
             CopyProgress full = world.await(
                     "the disk is full",
@@ -216,7 +216,7 @@ final class CopiersTest {
             assertEquals(1, full.endOffset());
             world.source.fail(new SourceException.NoAnswer("silent"));
             world.await("the source is silent", now -> now.lastError().equals(Optional.of("silent")));
-            world.room.empty();
+            world.freeSpace.empty();
             world.source.heal();
             world.await(
                     "the copy goes on",

@@ -7,7 +7,7 @@ import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.LinkScope;
 import io.gokafka.broker.fake.BrokerWorld;
-import io.gokafka.broker.fake.FakeRoom;
+import io.gokafka.broker.fake.FakeFreeSpace;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
@@ -38,8 +38,8 @@ final class CopyWorld implements AutoCloseable {
     private static final UUID LINK = new UUID(0, 1);
 
     final InMemorySource source = new InMemorySource();
-    final FakeRoom room = new FakeRoom();
-    final BrokerWorld broker = new BrokerWorld(new MemoryDisk().open(), room);
+    final FakeFreeSpace freeSpace = new FakeFreeSpace();
+    final BrokerWorld broker = new BrokerWorld(new MemoryDisk().open(), freeSpace);
     final CopyMemory memory = new CopyMemory(1 << 20);
     private final AtomicLong millis = new AtomicLong(TestBatches.TIME);
     private final Copiers copiers = new Copiers(

@@ -4,8 +4,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 
 /** Why members of classic groups are refused. */
-final class Refusals {
-    private Refusals() {}
+final class ClassicGroupErrors {
+    private ClassicGroupErrors() {}
 
     static RequestException unknownMember(String group, String member) {
         return new RequestException(
@@ -18,7 +18,7 @@ final class Refusals {
                 "another member of group " + group + " has taken over the name " + instance);
     }
 
-    static RequestException generation(String group, int asked, int present) {
+    static RequestException illegalGeneration(String group, int asked, int present) {
         return new RequestException(
                 ErrorCode.ILLEGAL_GENERATION,
                 "group " + group + " is at generation " + present + ", not " + asked + ": join again");

@@ -15,19 +15,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class TurnsTest {
+class SlowRequestMemoryTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final AtomicLong now = new AtomicLong(7);
-    private final Turns turns = new Turns(100, now::get);
+    private final SlowRequestMemory slowMemory = new SlowRequestMemory(100, now::get);
     private final AtomicInteger cut = new AtomicInteger();
 
-    private Turns.Turn take(int bytes, Duration expected) throws InterruptedException {
-        return turns.take(bytes, expected, cut::incrementAndGet);
+    private SlowRequestMemory.Grant take(int bytes, Duration expected) throws InterruptedException {
+        return slowMemory.take(bytes, expected, cut::incrementAndGet);
     }
 
-    private CompletableFuture<Turns.Turn> later(int bytes, Duration expected) {
-        CompletableFuture<Turns.Turn> taken = new CompletableFuture<>();
+    private CompletableFuture<SlowRequestMemory.Grant> later(int bytes, Duration expected) {
+        CompletableFuture<SlowRequestMemory.Grant> taken = new CompletableFuture<>();
         Thread thread = Thread.ofPlatform().daemon().start(() -> {
             try {
                 taken.complete(take(bytes, expected));
@@ -41,17 +41,17 @@ class TurnsTest {
         return taken;
     }
 
-    private static Turns.Turn get(CompletableFuture<Turns.Turn> turn) throws Exception {
-        return turn.get(20, TimeUnit.SECONDS);
+    private static SlowRequestMemory.Grant get(CompletableFuture<SlowRequestMemory.Grant> grant) throws Exception {
+        return grant.get(20, TimeUnit.SECONDS);
     }
 
     @Test
     void theOneThatWillBeCompleteFirstIsNext() throws Exception {
-        Turns.Turn first = take(60, Duration.ofSeconds(1));
-        CompletableFuture<Turns.Turn> slow = later(60, MINUTE);
-        CompletableFuture<Turns.Turn> fast = later(60, Duration.ofSeconds(2));
+        SlowRequestMemory.Grant first = take(60, Duration.ofSeconds(1));
+        CompletableFuture<SlowRequestMemory.Grant> slow = later(60, MINUTE);
+        CompletableFuture<SlowRequestMemory.Grant> fast = later(60, Duration.ofSeconds(2));
         first.close();
-        Turns.Turn second = get(fast);
+        SlowRequestMemory.Grant second = get(fast);
         assertFalse(slow.isDone());
         second.close();
         get(slow).close();
@@ -60,8 +60,8 @@ class TurnsTest {
 
     @Test
     void oneThatKeepsAMuchFasterOneWaitingIsCutOff() throws Exception {
-        Turns.Turn slow = take(60, MINUTE.multipliedBy(10));
-        CompletableFuture<Turns.Turn> fast = later(60, Duration.ofSeconds(1));
+        SlowRequestMemory.Grant slow = take(60, MINUTE.multipliedBy(10));
+        CompletableFuture<SlowRequestMemory.Grant> fast = later(60, Duration.ofSeconds(1));
         now.addAndGet(Duration.ofSeconds(4).toNanos());
         assertEquals(0, cut.get());
         now.addAndGet(Duration.ofSeconds(1).toNanos());
@@ -76,9 +76,9 @@ class TurnsTest {
 
     @Test
     void oneThatIsMuchLaterThanExpectedIsTheSlowest() throws Exception {
-        Turns.Turn late = take(60, Duration.ofSeconds(1));
+        SlowRequestMemory.Grant late = take(60, Duration.ofSeconds(1));
         now.addAndGet(MINUTE.toNanos());
-        CompletableFuture<Turns.Turn> next = later(60, MINUTE);
+        CompletableFuture<SlowRequestMemory.Grant> next = later(60, MINUTE);
         now.addAndGet(Duration.ofSeconds(5).toNanos());
         while (cut.get() == 0) {
             Thread.onSpinWait();
@@ -89,8 +89,8 @@ class TurnsTest {
 
     @Test
     void equallySlowOnesWaitForEachOtherAndGiveUpAfterAMinute() throws Exception {
-        Turns.Turn first = take(60, MINUTE.multipliedBy(10));
-        CompletableFuture<Turns.Turn> second = later(60, MINUTE.multipliedBy(10));
+        SlowRequestMemory.Grant first = take(60, MINUTE.multipliedBy(10));
+        CompletableFuture<SlowRequestMemory.Grant> second = later(60, MINUTE.multipliedBy(10));
         now.addAndGet(MINUTE.toNanos());
         ExecutionException refused = assertThrows(ExecutionException.class, () -> get(second));
         assertInstanceOf(BadRequestException.class, refused.getCause());
@@ -101,9 +101,9 @@ class TurnsTest {
 
     @Test
     void completeRequestIsNotCutOff() throws Exception {
-        Turns.Turn complete = take(60, MINUTE);
+        SlowRequestMemory.Grant complete = take(60, MINUTE);
         complete.arrived();
-        CompletableFuture<Turns.Turn> next = later(60, Duration.ZERO);
+        CompletableFuture<SlowRequestMemory.Grant> next = later(60, Duration.ZERO);
         now.addAndGet(MINUTE.toNanos());
         assertThrows(ExecutionException.class, () -> get(next));
         assertEquals(0, cut.get());

@@ -1,9 +1,9 @@
 package io.gokafka.broker.fake;
 
-import io.gokafka.broker.partition.Room;
+import io.gokafka.broker.partition.FreeSpace;
 
 /** A disk that is full when a test says so. */
-public final class FakeRoom implements Room {
+public final class FakeFreeSpace implements FreeSpace {
     private volatile boolean full;
     private volatile long beyondReserve = Long.MAX_VALUE;
 
@@ -23,17 +23,17 @@ public final class FakeRoom implements Room {
     }
 
     @Override
-    public boolean isThere() {
+    public boolean hasFreeSpace() {
         return !full;
     }
 
     @Override
-    public boolean takes(int bytes) {
+    public boolean allowsLeaderAppend(int bytes) {
         return !full;
     }
 
     @Override
-    public boolean follows(int bytes) {
+    public boolean allowsFollowerAppend(int bytes) {
         return !full;
     }
 

@@ -5,12 +5,12 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 
 /** Puts parts of a schema or a record into a message. The input may be huge, and the message stays short. */
-public final class Words {
+public final class Excerpts {
     private static final int LONGEST_NAME = 100;
     private static final int LONGEST_MESSAGE = 400;
     private static final int MOST_LISTED = 12;
 
-    private Words() {}
+    private Excerpts() {}
 
     /** The beginning of a name or a value, without control characters. */
     public static String clip(String text) {
@@ -36,7 +36,7 @@ public final class Words {
 
     /** The first names, with commas. */
     public static String list(Collection<String> names) {
-        String first = names.stream().limit(MOST_LISTED).map(Words::clip).collect(Collectors.joining(", "));
+        String first = names.stream().limit(MOST_LISTED).map(Excerpts::clip).collect(Collectors.joining(", "));
         return names.size() > MOST_LISTED ? first + " and " + (names.size() - MOST_LISTED) + " more" : first;
     }
 

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The texts of balance and repair, for the status and the log. Pure. */
-final class Words {
-    private Words() {}
+final class BalanceMessages {
+    private BalanceMessages() {}
 
     /** What an operator should do something about, worst first. */
     static List<String> attention(BalanceImage balance, Optional<String> repairObstacle) {

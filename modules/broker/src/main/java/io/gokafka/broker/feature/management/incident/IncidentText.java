@@ -6,11 +6,11 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 
 /** Numbers, times and names as the log's lines have them. */
-final class Words {
+final class IncidentText {
     private static final int MOST_SECONDS = 120;
     private static final int MOST_MINUTES = 120;
 
-    private Words() {}
+    private IncidentText() {}
 
     /** {@code 1 partition}, or {@code 2 partitions}. */
     static String count(int count, String noun) {

@@ -8,7 +8,7 @@ import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
 /** Answers what Jetty itself refuses: in plain text that names the limit, and without anything that the client has sent. */
-record Refusals(HttpHandler handler) implements Request.Handler {
+record JettyErrorHandler(HttpHandler handler) implements Request.Handler {
     private static final String NO_HTTP =
             "this is no HTTP/1.1 request; this port answers /health/live, /health/ready and /cluster over HTTP";
     private static final String BAD_PATH =

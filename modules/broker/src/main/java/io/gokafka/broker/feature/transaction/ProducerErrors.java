@@ -7,11 +7,11 @@ import io.gokafka.broker.text.Printable;
 import java.util.Optional;
 
 /** The errors for producers that ask for what they may not do. */
-final class Refusals {
-    private Refusals() {}
+final class ProducerErrors {
+    private ProducerErrors() {}
 
     /** The producer of a request, which has to be the present one. */
-    static TransactionalProducer present(
+    static TransactionalProducer requireCurrent(
             Optional<TransactionalProducer> stored, String transactionalId, ProducerIdentity asking) {
         TransactionalProducer producer = stored.filter(p -> p.identity().id() == asking.id())
                 .orElseThrow(() -> new RequestException(
@@ -41,7 +41,7 @@ final class Refusals {
                         + "' is still being ended; try again");
     }
 
-    static RequestException state(TransactionalProducer producer, String refused) {
+    static RequestException invalidState(TransactionalProducer producer, String refused) {
         String last = switch (producer.state()) {
             case EMPTY -> "it has begun no transaction";
             case ONGOING -> "the partition is not in its open transaction";

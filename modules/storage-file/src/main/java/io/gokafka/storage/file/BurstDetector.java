@@ -8,18 +8,18 @@ import java.time.InstantSource;
  *
  * <p>Safe for use by several threads.
  */
-final class Rush {
+final class BurstDetector {
     private static final long PERIOD_MILLIS = 1000;
 
-    private final int fewest;
+    private final int threshold;
     private final InstantSource clock;
     private long period;
     private int inPeriod;
     private int inPeriodBefore;
 
-    /** @param fewest how many changes in one second are a rush */
-    Rush(int fewest, InstantSource clock) {
-        this.fewest = fewest;
+    /** @param threshold how many changes in one second are a burst */
+    BurstDetector(int threshold, InstantSource clock) {
+        this.threshold = threshold;
         this.clock = clock;
     }
 
@@ -32,6 +32,6 @@ final class Rush {
             period = now;
         }
         inPeriod += changes;
-        return Math.max(inPeriod, inPeriodBefore) >= fewest;
+        return Math.max(inPeriod, inPeriodBefore) >= threshold;
     }
 }

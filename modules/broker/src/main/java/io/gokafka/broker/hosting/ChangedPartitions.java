@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: safe for use by several threads.
  */
-final class Stirred {
+final class ChangedPartitions {
     private final Queue<Mark> marks = new ConcurrentLinkedQueue<>();
 
     private final class Mark implements ReplicaListener {
@@ -55,7 +55,7 @@ final class Stirred {
     }
 
     /** The listener that marks a partition as changed. The partition starts as changed, because opening counts as a change. */
-    ReplicaListener of(PartitionKey key) {
+    ReplicaListener listenerFor(PartitionKey key) {
         Mark mark = new Mark(key);
         mark.set();
         return mark;

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * Reads and decompresses batches. Large ones are handled on one platform thread: that bounds the memory, and a virtual thread would
  * keep its carrier from Raft.
  */
-public final class Unfolding {
+public final class Decompression {
     /** The most bytes that a batch may decompress to: twice the largest possible batch. */
     static final int MAX_BYTES = KeyedRecords.MAX_UNFOLDED;
 
@@ -31,7 +31,7 @@ public final class Unfolding {
     private static final MemoryBudget MEMORY =
             MemoryAccount.HEAP.pooled("decompression", MemoryAccount.HEAP.partOfHeap(4));
 
-    private Unfolding() {}
+    private Decompression() {}
 
     /** Runs work on records, and counts the records in the account of the heap meanwhile. */
     static <T> T counted(RawRecords records, Function<RawRecords, T> work) {
@@ -43,15 +43,15 @@ public final class Unfolding {
     /**
      * Runs a task that reads a whole entry into memory. Large entries are read one at a time, because any number of clients may ask at once.
      *
-     * @param look must not return the bytes
+     * @param task must not return the bytes
      */
-    static <T> T reading(EntryPosition entry, Supplier<T> look) {
+    static <T> T readEntry(EntryPosition entry, Supplier<T> task) {
         if (entry.sizeInBytes() <= SMALL_BYTES) {
-            return look.get();
+            return task.get();
         }
         return LARGE.call(List.of("searches"), () -> {
             try (var _ = MEMORY.reserveAnyway(entry.sizeInBytes())) {
-                return look.get();
+                return task.get();
             }
         });
     }
@@ -61,15 +61,15 @@ public final class Unfolding {
      *
      * @throws InvalidBatchException when the records cannot be read, or decompress to more than {@link #MAX_BYTES}
      */
-    public static <T> T of(RecordBatch batch, Function<RawRecords, T> look) {
+    public static <T> T withRecords(RecordBatch batch, Function<RawRecords, T> task) {
         if (batch.compression() == Compression.NONE) {
-            return look.apply(RawRecords.of(batch));
+            return task.apply(RawRecords.of(batch));
         }
         Optional<RawRecords> small = within(batch, SMALL_BYTES);
         if (small.isPresent()) {
-            return counted(small.get(), look);
+            return counted(small.get(), task);
         }
-        return LARGE.call(List.of("decompression"), () -> counted(RawRecords.of(batch, MAX_BYTES), look));
+        return LARGE.call(List.of("decompression"), () -> counted(RawRecords.of(batch, MAX_BYTES), task));
     }
 
     /** The records, if they fit. Also empty for a damaged batch, since a codec may not tell damage from size; the last attempt reports damage. */

@@ -10,12 +10,12 @@ import java.util.function.LongSupplier;
 
 /**
  * Memory for requests that keep it for long while they arrive: those from slow links, and very large ones. Each gets its memory as a whole
- * and keeps nothing while it waits, so no two can wait for each other. The one that will be complete first has the next turn. One that
+ * and keeps nothing while it waits, so no two can wait for each other. The one that will be complete first is served next. One that
  * keeps a much faster one waiting is cut off, and so is one that has waited for longer than clients do.
  *
  * <p>Safe for use by several threads.
  */
-final class Turns {
+final class SlowRequestMemory {
     /** So long a slow request may keep a faster one waiting. */
     private static final long PATIENCE_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -26,31 +26,31 @@ final class Turns {
 
     private final int capacity;
     private final LongSupplier nanos;
-    private final PriorityQueue<Turn> waiting = new PriorityQueue<>(Comparator.comparingLong(turn -> turn.end));
-    private final List<Turn> taken = new ArrayList<>();
+    private final PriorityQueue<Grant> waiting = new PriorityQueue<>(Comparator.comparingLong(grant -> grant.end));
+    private final List<Grant> taken = new ArrayList<>();
     private final long origin;
 
     /** @param nanos as {@link System#nanoTime} */
-    Turns(int capacity, LongSupplier nanos) {
+    SlowRequestMemory(int capacity, LongSupplier nanos) {
         this.capacity = capacity;
         this.nanos = nanos;
         origin = nanos.getAsLong();
     }
 
     /**
-     * Waits for a turn.
+     * Waits until the memory is granted.
      *
      * @param bytes at most the capacity
      * @param expected how long the request will take to arrive
      * @param cutOff ends the request's connection, since it keeps faster ones waiting; must not block
      * @throws BadRequestException when it has waited in vain
      */
-    synchronized Turn take(int bytes, Duration expected, Runnable cutOff) throws InterruptedException {
+    synchronized Grant take(int bytes, Duration expected, Runnable cutOff) throws InterruptedException {
         long since = now();
-        Turn turn = new Turn(bytes, since, expected.toNanos(), cutOff);
-        waiting.add(turn);
+        Grant grant = new Grant(bytes, since, expected.toNanos(), cutOff);
+        waiting.add(grant);
         try {
-            while (!isNext(turn)) {
+            while (!isNext(grant)) {
                 long waited = now() - since;
                 if (waited >= LONGEST_WAIT_NANOS) {
                     throw new BadRequestException(
@@ -58,15 +58,15 @@ final class Turns {
                                     + " memory for them for a minute: send smaller requests, or see kafka-max-in-flight-bytes");
                 }
                 if (waited >= PATIENCE_NANOS) {
-                    cutSlowerThan(turn);
+                    cutSlowerThan(grant);
                 }
                 wait(LOOK_MILLIS);
             }
-            turn.due = now() + turn.expected;
-            taken.add(turn);
-            return turn;
+            grant.due = now() + grant.expected;
+            taken.add(grant);
+            return grant;
         } finally {
-            waiting.remove(turn);
+            waiting.remove(grant);
             notifyAll();
         }
     }
@@ -75,27 +75,27 @@ final class Turns {
         return nanos.getAsLong() - origin;
     }
 
-    private boolean isNext(Turn turn) {
-        return waiting.peek() == turn && free() >= turn.bytes;
+    private boolean isNext(Grant grant) {
+        return waiting.peek() == grant && free() >= grant.bytes;
     }
 
     private int free() {
-        return capacity - taken.stream().mapToInt(turn -> turn.bytes).sum();
+        return capacity - taken.stream().mapToInt(grant -> grant.bytes).sum();
     }
 
     /** Cuts off as many as must go, the slowest first, if they would keep this one waiting for longer than it takes itself. */
-    private void cutSlowerThan(Turn turn) {
-        if (waiting.peek() != turn) {
+    private void cutSlowerThan(Grant grant) {
+        if (waiting.peek() != grant) {
             return;
         }
         long now = now();
         int soonFree = free()
                 + taken.stream().filter(t -> t.isCut).mapToInt(t -> t.bytes).sum();
-        while (soonFree < turn.bytes) {
-            Optional<Turn> slowest = taken.stream()
+        while (soonFree < grant.bytes) {
+            Optional<Grant> slowest = taken.stream()
                     .filter(t -> t.isArriving && !t.isCut)
                     .max(Comparator.comparingLong(t -> t.left(now)))
-                    .filter(t -> t.left(now) > 2 * turn.expected + PATIENCE_NANOS);
+                    .filter(t -> t.left(now) > 2 * grant.expected + PATIENCE_NANOS);
             if (slowest.isEmpty()) {
                 return;
             }
@@ -105,16 +105,16 @@ final class Turns {
     }
 
     /** Memory that is kept until this is closed. */
-    final class Turn implements AutoCloseable {
+    final class Grant implements AutoCloseable {
         private final int bytes;
         private final long expected;
         private final long end; // if it began to come now
         private final Runnable cutOff;
-        private long due; // since it has its turn
+        private long due; // set when the memory is granted
         private boolean isArriving = true;
         private boolean isCut;
 
-        private Turn(int bytes, long since, long expected, Runnable cutOff) {
+        private Grant(int bytes, long since, long expected, Runnable cutOff) {
             this.bytes = bytes;
             this.expected = expected;
             this.end = since + expected;
@@ -134,16 +134,16 @@ final class Turns {
 
         /** The request is complete: nobody waits for its peer any more. */
         void arrived() {
-            synchronized (Turns.this) {
+            synchronized (SlowRequestMemory.this) {
                 isArriving = false;
             }
         }
 
         @Override
         public void close() {
-            synchronized (Turns.this) {
+            synchronized (SlowRequestMemory.this) {
                 taken.remove(this);
-                Turns.this.notifyAll();
+                SlowRequestMemory.this.notifyAll();
             }
         }
     }

@@ -5,21 +5,21 @@ package io.gokafka.broker.partition;
  *
  * <p>Threading: safe for use by several threads. Cheap: a call blocks at most for one query of the disk's free space.
  */
-public interface Room {
+public interface FreeSpace {
     /** A disk that is never full. */
-    Room ALWAYS = new Room() {
+    FreeSpace ALWAYS = new FreeSpace() {
         @Override
-        public boolean isThere() {
+        public boolean hasFreeSpace() {
             return true;
         }
 
         @Override
-        public boolean takes(int bytes) {
+        public boolean allowsLeaderAppend(int bytes) {
             return true;
         }
 
         @Override
-        public boolean follows(int bytes) {
+        public boolean allowsFollowerAppend(int bytes) {
             return true;
         }
 
@@ -30,20 +30,20 @@ public interface Room {
     };
 
     /** Whether there is more space than the reserve. */
-    boolean isThere();
+    boolean hasFreeSpace();
 
     /** Whether a leader may append this many bytes from a producer. */
-    boolean takes(int bytes);
+    boolean allowsLeaderAppend(int bytes);
 
     /**
      * Whether a follower may append this many bytes. A follower may use a part of the reserve, so that a leader's last records fit on all disks of
      * equal size.
      */
-    boolean follows(int bytes);
+    boolean allowsFollowerAppend(int bytes);
 
     /** Whether the new replica of a move may append this many bytes. A move must leave space for the partitions that are here already. */
-    default boolean copies(int bytes) {
-        return follows(bytes);
+    default boolean allowsLearnerAppend(int bytes) {
+        return allowsFollowerAppend(bytes);
     }
 
     /** Whether the whole reserve remains after a write that could wait, such as a compaction's. Queries the disk. */

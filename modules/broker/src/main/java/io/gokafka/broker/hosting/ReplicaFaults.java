@@ -5,7 +5,7 @@ import io.gokafka.api.storage.Shortage;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.partition.Room;
+import io.gokafka.broker.partition.FreeSpace;
 import java.lang.System.Logger.Level;
 import java.nio.file.FileSystemException;
 import java.util.HashSet;
@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Threading: for the worker of the {@link PartitionHost}, except {@link #isLost}.
  */
-final class Troubles {
-    private static final System.Logger LOG = System.getLogger(Troubles.class.getName());
+final class ReplicaFaults {
+    private static final System.Logger LOG = System.getLogger(ReplicaFaults.class.getName());
     private static final String SUCCESSOR = "another broker to lead it, before its old log is set aside";
 
     enum Remedy {
@@ -37,19 +37,25 @@ final class Troubles {
     private final ClusterMetadata metadata;
     private final GroupTies ties;
     private final Repairs repairs;
-    private final Room room;
+    private final FreeSpace freeSpace;
     private final Absences absences;
     private final Set<PartitionKey> broken = new HashSet<>();
     private final Set<PartitionKey> waiting = new HashSet<>();
     /** The partitions whose logs were set aside, together with their acknowledged records. */
     private final Set<PartitionKey> lost = ConcurrentHashMap.newKeySet();
 
-    Troubles(BrokerId self, ClusterMetadata metadata, GroupTies ties, Repairs repairs, Room room, Absences absences) {
+    ReplicaFaults(
+            BrokerId self,
+            ClusterMetadata metadata,
+            GroupTies ties,
+            Repairs repairs,
+            FreeSpace freeSpace,
+            Absences absences) {
         this.self = self;
         this.metadata = metadata;
         this.ties = ties;
         this.repairs = repairs;
-        this.room = room;
+        this.freeSpace = freeSpace;
         this.absences = absences;
     }
 
@@ -64,7 +70,7 @@ final class Troubles {
     }
 
     /** Records that the partition's log is being set aside. */
-    void lose(PartitionKey key) {
+    void markLost(PartitionKey key) {
         lost.add(key);
         waiting.remove(key);
         absences.begin(key, new Absence("its log was damaged, and it begins anew", false));
@@ -78,14 +84,14 @@ final class Troubles {
     }
 
     /** The replica works again. */
-    void areOver(PartitionKey key) {
+    void clear(PartitionKey key) {
         waiting.remove(key);
         absences.end(key);
     }
 
     /** The replica no longer belongs on this broker. */
     void forget(PartitionKey key) {
-        areOver(key);
+        clear(key);
         broken.remove(key);
         lost.remove(key);
     }
@@ -98,10 +104,10 @@ final class Troubles {
     Remedy afterOpening(ClusterImage.Topic topic, PartitionKey key, RuntimeException failure, boolean isAnew) {
         Optional<Shortage> shortage = Shortage.of(failure);
         if (shortage.isPresent()) {
-            await(what(shortage.get()), topic, key, failure, !isLost(key));
+            await(resource(shortage.get()), topic, key, failure, !isLost(key));
             return Remedy.WAIT;
         }
-        Remedy remedy = isAnew ? Remedy.NONE : ofLog(topic, key, 0, failure);
+        Remedy remedy = isAnew ? Remedy.NONE : remedyForLog(topic, key, 0, failure);
         if (remedy == Remedy.NONE) {
             giveUp(key, failure);
             LOG.log(
@@ -117,18 +123,18 @@ final class Troubles {
     Remedy afterFault(ClusterImage.Topic topic, PartitionKey key, Throwable fault, long lastTerm) {
         Optional<Shortage> shortage = Shortage.of(fault);
         if (shortage.isPresent()) {
-            await(what(shortage.get()), topic, key, fault, !isLost(key));
-            return shortage.get() != Shortage.SPACE || room.isThere() ? Remedy.OPEN : Remedy.WAIT;
+            await(resource(shortage.get()), topic, key, fault, !isLost(key));
+            return shortage.get() != Shortage.SPACE || freeSpace.hasFreeSpace() ? Remedy.OPEN : Remedy.WAIT;
         }
-        Remedy remedy = ofLog(topic, key, lastTerm, fault);
+        Remedy remedy = remedyForLog(topic, key, lastTerm, fault);
         if (remedy == Remedy.NONE) {
             giveUp(key, fault); // the replica stays stopped, and is reported
         }
         return remedy;
     }
 
-    private Remedy ofLog(ClusterImage.Topic topic, PartitionKey key, long lastTerm, Throwable failure) {
-        if (isNeeded(topic, key, lastTerm, failure)) {
+    private Remedy remedyForLog(ClusterImage.Topic topic, PartitionKey key, long lastTerm, Throwable failure) {
+        if (mayBeOnlyCopy(topic, key, lastTerm, failure)) {
             await(SUCCESSOR, topic, key, failure, false);
             return Remedy.WAIT;
         }
@@ -138,7 +144,7 @@ final class Troubles {
     }
 
     /** Whether an unusable log may be the only copy of acknowledged records, because no other broker has become leader. */
-    private boolean isNeeded(ClusterImage.Topic topic, PartitionKey key, long lastTerm, Throwable failure) {
+    private boolean mayBeOnlyCopy(ClusterImage.Topic topic, PartitionKey key, long lastTerm, Throwable failure) {
         return Repairs.isOfLog(failure)
                 && others(topic, key) > 0
                 && !(metadata.isOfThisLife() && ties.haveSuccessor(metadata.image(), key, lastTerm));
@@ -151,13 +157,13 @@ final class Troubles {
                 .count();
     }
 
-    private void await(String what, ClusterImage.Topic topic, PartitionKey key, Throwable why, boolean willCome) {
-        absences.begin(key, new Absence("it waits for " + what + ": " + text(why), willCome));
+    private void await(String awaited, ClusterImage.Topic topic, PartitionKey key, Throwable why, boolean willCome) {
+        absences.begin(key, new Absence("it waits for " + awaited + ": " + text(why), willCome));
         LOG.log(
                 waiting.add(key) ? Level.WARNING : Level.DEBUG,
                 "partition {0} waits for {1}: {2}",
                 name(topic, key),
-                what,
+                awaited,
                 text(why));
     }
 
@@ -175,7 +181,7 @@ final class Troubles {
         return message.contains(cause) ? message : message + " (" + cause + ")";
     }
 
-    private static String what(Shortage shortage) {
+    private static String resource(Shortage shortage) {
         return switch (shortage) {
             case SPACE -> "space";
             case FILES -> "files that it may open";

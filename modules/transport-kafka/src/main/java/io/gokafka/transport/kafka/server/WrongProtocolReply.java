@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  *
  * <p>Safe for use by several threads.
  */
-final class Signpost {
-    private static final System.Logger LOG = System.getLogger(Signpost.class.getName());
+final class WrongProtocolReply {
+    private static final System.Logger LOG = System.getLogger(WrongProtocolReply.class.getName());
 
     /** Such clients try again for ever: one line for all of them says enough. */
     private static final Duration BETWEEN_LINES = Duration.ofMinutes(10);
@@ -52,7 +52,7 @@ final class Signpost {
      * @param grpc the gRPC address by the settings, for clients who may not ask the broker
      * @param nanos as {@link System#nanoTime}
      */
-    Signpost(Requests broker, Optional<HostPort> grpc, LongSupplier nanos) {
+    WrongProtocolReply(Requests broker, Optional<HostPort> grpc, LongSupplier nanos) {
         this.grpc = grpc;
         this.broker = broker;
         logs = Stream.of(ForeignProtocol.values())

@@ -8,21 +8,21 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** When changes are many enough to share their syncs. */
-class RushTest {
+class BurstDetectorTest {
     private long now;
-    private final Rush rush = new Rush(3, () -> Instant.ofEpochMilli(now));
+    private final BurstDetector detector = new BurstDetector(3, () -> Instant.ofEpochMilli(now));
 
     private List<Boolean> changesAt(long... millis) {
         return LongStream.of(millis)
                 .mapToObj(time -> {
                     now = time;
-                    return rush.count(1);
+                    return detector.count(1);
                 })
                 .toList();
     }
 
     @Test
-    void aRushLastsIntoTheNextSecond() {
+    void aBurstLastsIntoTheNextSecond() {
         assertEquals(List.of(false, false, true, true, false), changesAt(5000, 5100, 5200, 6900, 7000));
     }
 
