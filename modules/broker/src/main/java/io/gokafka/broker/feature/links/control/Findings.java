@@ -51,7 +51,7 @@ final class Findings {
 
     private static String sentence(String text, Set<String> items) {
         items.remove("");
-        String listed = items.size() == 1 ? Printable.message(items.iterator().next()) : Refusals.some(items);
+        String listed = items.size() == 1 ? Printable.message(items.iterator().next()) : LinkErrors.some(items);
         return Printable.message(text) + (items.isEmpty() ? "" : ": " + listed) + ".";
     }
 }

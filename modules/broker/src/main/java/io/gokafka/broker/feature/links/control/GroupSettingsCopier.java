@@ -32,7 +32,9 @@ record GroupSettingsCopier(ImportRound round, Source source, Seen seen) {
             groups.addAll(source.groups().configured());
         } catch (SourceException.Refused e) {
             refused.add(Finding.of(
-                    Finding.Kind.NOTE, "The settings of groups that have not read yet are left out", Refusals.text(e)));
+                    Finding.Kind.NOTE,
+                    "The settings of groups that have not read yet are left out",
+                    LinkErrors.text(e)));
         }
         Marks copied = round.copiedParts(GroupConfigs.class);
         for (List<String> some : GroupCopier.chunks(round, groups.stream(), copied)) {

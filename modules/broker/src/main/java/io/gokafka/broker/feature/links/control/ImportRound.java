@@ -198,7 +198,7 @@ final class ImportRound {
             failure = e;
         }
         add(Finding.of(
-                passes ? Finding.Kind.FAILED : Finding.Kind.MISSING, CANNOT_COPY + what, Refusals.text(failure)));
+                passes ? Finding.Kind.FAILED : Finding.Kind.MISSING, CANNOT_COPY + what, LinkErrors.text(failure)));
         return false;
     }
 

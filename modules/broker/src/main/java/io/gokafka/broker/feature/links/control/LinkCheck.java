@@ -75,7 +75,7 @@ final class LinkCheck {
     CheckLink.Result run() throws InterruptedException {
         String clusterId = source.topics().clusterId();
         if (clusterId.equals(kernel.directory().publicClusterId())) {
-            throw Refusals.invalid(
+            throw LinkErrors.invalid(
                     "the source's address leads to this cluster itself: name a broker of the other cluster");
         }
         List<SourceTopics.Topic> topics = source.topics().list().stream()
@@ -87,7 +87,7 @@ final class LinkCheck {
         checkSettings(names);
         List<CheckLink.Topic> sized = measure(topics, clusterId);
         refused.forEach(
-                (why, which) -> obstacles.add("The source refuses to give " + Refusals.some(which) + ": " + why));
+                (why, which) -> obstacles.add("The source refuses to give " + LinkErrors.some(which) + ": " + why));
         ImportRound state = compareState(topics, clusterId);
         findings.addAll(state.findings());
         obstacles.addAll(Findings.sentences(findings, LinkCheck::isObstacle));
@@ -135,7 +135,8 @@ final class LinkCheck {
             var _ = SchemaCopier.copy(round, source, image.level().includes(FeatureLevel.STANDBY));
         } catch (SourceException | RequestException e) {
             // Without an answer nobody knows whether ids clash.
-            obstacles.add("The schemas cannot be compared: " + Refusals.text(e) + ". Try again, or add --no-schemas.");
+            obstacles.add(
+                    "The schemas cannot be compared: " + LinkErrors.text(e) + ". Try again, or add --no-schemas.");
         }
         return round;
     }
@@ -147,7 +148,7 @@ final class LinkCheck {
         List<String> present =
                 names.stream().filter(image.topics()::containsKey).toList();
         if (!present.isEmpty()) {
-            obstacles.add("These topics exist here already: " + Refusals.some(present)
+            obstacles.add("These topics exist here already: " + LinkErrors.some(present)
                     + ". Delete them here, or leave them out by --exclude.");
         }
         if (scope.replicationFactor() > image.brokers().size()) {
@@ -227,7 +228,7 @@ final class LinkCheck {
             }
         }
         if (!waiting.isEmpty() || !open.isEmpty()) {
-            notes.add("The first batches of " + Refusals.plural(waiting.size() + open.size(), "partition")
+            notes.add("The first batches of " + LinkErrors.plural(waiting.size() + open.size(), "partition")
                     + " were not read within " + PROBE_TIMEOUT.toSeconds() + " s.");
         }
     }
@@ -269,7 +270,7 @@ final class LinkCheck {
 
     /** A refusal may name its topic, so only the first few reasons are kept. */
     private void noteRefusal(String topic, SourceException.Refused refusal) {
-        String why = Refusals.text(refusal);
+        String why = LinkErrors.text(refusal);
         if (refusal.reason() != SourceException.Reason.MISSING
                 && (refused.size() < MOST_REASONS || refused.containsKey(why))
                 && refused.values().stream().noneMatch(topics -> topics.contains(topic))) {

@@ -54,14 +54,14 @@ final class LinkDecisions {
                 .orElseThrow(() -> new RequestException(
                         ErrorCode.UNKNOWN_LINK,
                         "there is no link '" + Printable.text(name) + "'; "
-                                + (all.isEmpty() ? "the cluster has no links" : "there are " + Refusals.some(all))));
+                                + (all.isEmpty() ? "the cluster has no links" : "there are " + LinkErrors.some(all))));
     }
 
     /** What can be checked of a new link without its source. */
     static void checkNew(ClusterImage image, String name) {
         requireLevel(image);
         if (!NAME.matcher(name).matches()) {
-            throw Refusals.invalid("'" + Printable.text(name) + "' is no name for a link: allowed are 1 to 64 of the"
+            throw LinkErrors.invalid("'" + Printable.text(name) + "' is no name for a link: allowed are 1 to 64 of the"
                     + " characters A-Z a-z 0-9 . _ -, with a letter or a digit first");
         }
         if (image.links().link(name).isPresent()) {
@@ -69,13 +69,13 @@ final class LinkDecisions {
                     ErrorCode.LINK_EXISTS, "link '" + name + "' exists already; 'gokafka links alter' changes it");
         }
         if (image.links().links().size() >= MOST_LINKS) {
-            throw Refusals.invalid("a cluster has at most " + MOST_LINKS + " links: delete one that is not needed");
+            throw LinkErrors.invalid("a cluster has at most " + MOST_LINKS + " links: delete one that is not needed");
         }
     }
 
     static void check(LinkScope scope) {
         if (scope.topics().isEmpty()) {
-            throw Refusals.invalid("a link needs at least one pattern of topics; * is for all");
+            throw LinkErrors.invalid("a link needs at least one pattern of topics; * is for all");
         }
         NamePatterns.checkTopics(scope.topics());
         NamePatterns.checkTopics(scope.excludedTopics());
@@ -89,16 +89,16 @@ final class LinkDecisions {
 
     static void check(SourceContact source) {
         if (source.addresses().isEmpty() || source.addresses().size() > MOST_ADDRESSES) {
-            throw Refusals.invalid("name 1 to " + MOST_ADDRESSES + " brokers of the source, such as kafka1:9092");
+            throw LinkErrors.invalid("name 1 to " + MOST_ADDRESSES + " brokers of the source, such as kafka1:9092");
         }
         if (source.addresses().stream().anyMatch(address -> address.host().length() > LONGEST_HOST)) {
-            throw Refusals.invalid("the name of a host has at most " + LONGEST_HOST + " characters");
+            throw LinkErrors.invalid("the name of a host has at most " + LONGEST_HOST + " characters");
         }
     }
 
     static void checkRate(long bytesPerSecond) {
         if (bytesPerSecond < 0) {
-            throw Refusals.invalid("a rate is 1 byte a second or more, or 0 for no limit; not " + bytesPerSecond);
+            throw LinkErrors.invalid("a rate is 1 byte a second or more, or 0 for no limit; not " + bytesPerSecond);
         }
     }
 
@@ -179,7 +179,7 @@ final class LinkDecisions {
         for (CopySet copy : copies) {
             CopyState next = next(copy, request.mode());
             if (next == CopyState.CATCHING_UP && isPaused) {
-                throw Refusals.invalid("link '" + request.link() + "' is paused, so its topics cannot catch up:"
+                throw LinkErrors.invalid("link '" + request.link() + "' is paused, so its topics cannot catch up:"
                         + " resume the link, or force the promotion");
             }
             if (next == CopyState.CATCHING_UP) {
@@ -194,7 +194,7 @@ final class LinkDecisions {
     /** The topics that a request means. A promotion is cancelled as a whole. */
     static List<CopySet> promoted(ClusterImage image, PromoteTopics request) {
         if (request.topics().isEmpty()) {
-            throw Refusals.invalid("name the topics to promote; * is for all");
+            throw LinkErrors.invalid("name the topics to promote; * is for all");
         }
         Set<CopySet> named = Set.copyOf(matching(image, request.link(), request.topics()));
         Set<String> cancelled = named.stream()
@@ -216,7 +216,7 @@ final class LinkDecisions {
             CopyState state = states.get(name);
             boolean cannot = topics.gone().contains(name) ? state != null && state.isCopying() : state == null;
             if (cannot && named.test(name)) {
-                throw Refusals.invalid(
+                throw LinkErrors.invalid(
                         "no topic is promoted, because topic '" + Printable.text(name) + "' cannot be: " + why);
             }
         });
@@ -239,7 +239,7 @@ final class LinkDecisions {
                 .toList();
         for (String pattern : patterns) {
             if (all.stream().map(CopySet::name).noneMatch(new NamePatterns(List.of(pattern)))) {
-                throw Refusals.invalid("link '" + link + "' has no topic that matches '" + pattern
+                throw LinkErrors.invalid("link '" + link + "' has no topic that matches '" + pattern
                         + "'; 'gokafka links status " + link + "' lists its topics");
             }
         }
@@ -255,12 +255,12 @@ final class LinkDecisions {
                 .filter(copy -> copy.state() != CopyState.PROMOTED)
                 .toList();
         if (copies.stream().anyMatch(copy -> copy.state() == CopyState.SEALING)) {
-            throw Refusals.invalid("link '" + link.name() + "' is completing a promotion: wait for its end;"
+            throw LinkErrors.invalid("link '" + link.name() + "' is completing a promotion: wait for its end;"
                     + " 'gokafka links status " + link.name() + "' shows it");
         }
         if (!copies.isEmpty() && !request.deleteCopies()) {
-            throw Refusals.invalid(
-                    "link '" + link.name() + "' still has " + Refusals.plural(copies.size(), "read-only topic")
+            throw LinkErrors.invalid(
+                    "link '" + link.name() + "' still has " + LinkErrors.plural(copies.size(), "read-only topic")
                             + ": keep them by 'gokafka links promote', or delete them too by --delete-copies");
         }
         List<ClusterRecord> changes = new ArrayList<>();

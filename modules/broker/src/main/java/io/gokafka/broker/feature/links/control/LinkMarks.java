@@ -62,7 +62,7 @@ record LinkMarks(ClusterCalls cluster, UUID link, String kind) implements Marks 
             }
             if (!change.added().isEmpty()
                     && image.links().marks(link, kind).size() + change.added().size() > MAX_MARKS) {
-                throw Refusals.invalid("a link copies at most " + MAX_MARKS + " entries of " + kind);
+                throw LinkErrors.invalid("a link copies at most " + MAX_MARKS + " entries of " + kind);
             }
             return List.of(change);
         });

@@ -128,7 +128,7 @@ final class LinkRunner implements AutoCloseable {
         try {
             return source.read(link, open -> new LinkVerifier(parts, link, open, wanted).run(state, schemas));
         } catch (SourceException e) {
-            throw Refusals.ofSource(e);
+            throw LinkErrors.ofSource(e);
         } finally {
             turn.unlock();
         }
@@ -188,7 +188,7 @@ final class LinkRunner implements AutoCloseable {
             });
             listProblem = "";
         } catch (SourceException | RequestException e) {
-            listProblem = Refusals.text(e);
+            listProblem = LinkErrors.text(e);
         }
         looksDone = look;
         followedAs = link;

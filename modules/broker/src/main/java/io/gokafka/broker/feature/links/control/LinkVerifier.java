@@ -102,7 +102,7 @@ final class LinkVerifier {
                 ends.add(new VerifyLink.End(
                         partition.topic(), partition.partition(), bounds.value().end()));
             } catch (SourceException e) {
-                missing("Topic " + partition.topic() + " cannot be compared", Refusals.text(e));
+                missing("Topic " + partition.topic() + " cannot be compared", LinkErrors.text(e));
             }
         });
         return ends;
@@ -142,12 +142,12 @@ final class LinkVerifier {
         findings.addAll(round.findings());
         findings.addAll(registry.findings());
         return List.of(
-                Refusals.plural(round.tally(GroupOffsets.class).parts(), "group"),
-                Refusals.plural(round.tally(QueuePositions.class).parts(), "queue"),
-                Refusals.plural(round.tally(GroupConfigs.class).entries(), "group setting"),
-                Refusals.plural(registry.versions(), "schema version"),
-                Refusals.plural(round.tally(AclRules.class).entries(), "ACL"),
-                Refusals.plural(round.tally(SourceAccess.Quotas.class).entries(), "quota"));
+                LinkErrors.plural(round.tally(GroupOffsets.class).parts(), "group"),
+                LinkErrors.plural(round.tally(QueuePositions.class).parts(), "queue"),
+                LinkErrors.plural(round.tally(GroupConfigs.class).entries(), "group setting"),
+                LinkErrors.plural(registry.versions(), "schema version"),
+                LinkErrors.plural(round.tally(AclRules.class).entries(), "ACL"),
+                LinkErrors.plural(round.tally(SourceAccess.Quotas.class).entries(), "quota"));
     }
 
     private void missing(String text, String item) {

@@ -58,11 +58,11 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Figures 
         String see = "; see 'gokafka links status " + link.name() + "'.";
         List<String> all = new ArrayList<>();
         if (!notes.lacks().isEmpty()) {
-            all.add(name + "has " + Refusals.plural(notes.lacks().size(), "promoted topic")
+            all.add(name + "has " + LinkErrors.plural(notes.lacks().size(), "promoted topic")
                     + " whose source has more records" + see);
         }
         if (stopped > 0) {
-            all.add(name + "has stopped copying " + Refusals.plural(stopped, "partition") + see);
+            all.add(name + "has stopped copying " + LinkErrors.plural(stopped, "partition") + see);
         }
         // The source of a finished move may be switched off.
         if (link.isPaused() || (isFinished && !notes.source().isEmpty())) {
@@ -73,11 +73,11 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Figures 
             return all;
         }
         if (pace.keepsFailing() && failing(copies) > 0) {
-            all.add(name + "keeps failing to copy " + Refusals.plural(failing(copies), "partition") + see);
+            all.add(name + "keeps failing to copy " + LinkErrors.plural(failing(copies), "partition") + see);
         }
         if (!notes.topics().problems().isEmpty()) {
             all.add(name + "cannot copy or follow "
-                    + Refusals.plural(notes.topics().problems().size(), "topic") + see);
+                    + LinkErrors.plural(notes.topics().problems().size(), "topic") + see);
         }
         if (!isFinished) {
             Findings.sentences(notes.findings(), Findings::isLack, 3)

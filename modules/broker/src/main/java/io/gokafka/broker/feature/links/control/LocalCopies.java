@@ -69,11 +69,11 @@ record LocalCopies(KernelServices kernel, PartitionCopies copies) {
         if (request.partition() < 0 || request.partition() >= topic.partitionCount()) {
             throw new RequestException(
                     ErrorCode.UNKNOWN_PARTITION,
-                    "topic '" + topic.name() + "' has " + Refusals.plural(topic.partitionCount(), "partition")
+                    "topic '" + topic.name() + "' has " + LinkErrors.plural(topic.partitionCount(), "partition")
                             + ", and no partition " + request.partition());
         }
         if (request.from() < 0) {
-            throw Refusals.invalid("the first offset to compare is 0 or more, not " + request.from());
+            throw LinkErrors.invalid("the first offset to compare is 0 or more, not " + request.from());
         }
         CopyComparison step = copies.verify(topic.id(), request.partition(), request.from());
         return new VerifyCopy.Result(

@@ -47,7 +47,7 @@ final class NamePatterns implements Predicate<String> {
         check(patterns);
         for (String pattern : patterns) {
             if (TopicNames.problem(pattern.replace('*', 'x')).isPresent()) {
-                throw Refusals.invalid("no topic can match '" + Printable.text(pattern)
+                throw LinkErrors.invalid("no topic can match '" + Printable.text(pattern)
                         + "': a pattern has the characters A-Z a-z 0-9 . _ - and * for any characters");
             }
         }
@@ -56,10 +56,10 @@ final class NamePatterns implements Predicate<String> {
     /** Refuses too many patterns, and patterns that are empty or too long. */
     static void check(List<String> patterns) {
         if (patterns.size() > MOST) {
-            throw Refusals.invalid("there are " + patterns.size() + " patterns, and allowed are " + MOST + ": use *");
+            throw LinkErrors.invalid("there are " + patterns.size() + " patterns, and allowed are " + MOST + ": use *");
         }
         if (patterns.stream().anyMatch(pattern -> pattern.isEmpty() || pattern.length() > LONGEST)) {
-            throw Refusals.invalid("a pattern has 1 to " + LONGEST + " characters");
+            throw LinkErrors.invalid("a pattern has 1 to " + LONGEST + " characters");
         }
     }
 

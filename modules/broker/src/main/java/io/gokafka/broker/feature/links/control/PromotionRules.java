@@ -45,7 +45,7 @@ final class PromotionRules {
 
     static String leaderless(Copy copy) {
         return "waits for the leaders of "
-                + Refusals.plural(copy.partitionCount() - copy.partitions().size(), "partition");
+                + LinkErrors.plural(copy.partitionCount() - copy.partitions().size(), "partition");
     }
 
     /**
@@ -85,12 +85,12 @@ final class PromotionRules {
         }
         if (lag > 0) {
             return passing(
-                    "waits for " + Refusals.plural(lag, "offset") + " of the source; its producers must be stopped");
+                    "waits for " + LinkErrors.plural(lag, "offset") + " of the source; its producers must be stopped");
         }
         return open.isEmpty()
                 ? Optional.empty()
                 : passing("waits for the end of a transaction that is open at the source, in partition "
-                        + Refusals.some(open));
+                        + LinkErrors.some(open));
     }
 
     private static Optional<Wait> passing(String why) {
@@ -103,7 +103,8 @@ final class PromotionRules {
     }
 
     static Wait sourceFailure(RuntimeException failure) {
-        return new Wait("waits for the source: " + Refusals.text(failure), failure instanceof SourceException.Refused);
+        return new Wait(
+                "waits for the source: " + LinkErrors.text(failure), failure instanceof SourceException.Refused);
     }
 
     /** What a promotion has to wait for, after the last copy of groups, queues, schemas, ACLs and quotas. */
@@ -154,8 +155,8 @@ final class PromotionRules {
         }
         List<String> notes = new ArrayList<>();
         if (lost > 0) {
-            notes.add(LOST + (isExact ? "" : "at least ") + Refusals.plural(lost, "offset")
-                    + " that only the source has (" + Refusals.some(ranges) + ").");
+            notes.add(LOST + (isExact ? "" : "at least ") + LinkErrors.plural(lost, "offset")
+                    + " that only the source has (" + LinkErrors.some(ranges) + ").");
         }
         if (!isExact && isForced) {
             notes.add("The source has not told its ends. Records that it took after the last contact are lost.");
@@ -164,7 +165,7 @@ final class PromotionRules {
                 .filter(CopyStatus::hasOpenTransaction)
                 .count();
         if (aborted > 0) {
-            notes.add("Open transactions were aborted in " + Refusals.plural(aborted, "partition")
+            notes.add("Open transactions were aborted in " + LinkErrors.plural(aborted, "partition")
                     + ". Other partitions may have committed them.");
         }
         return notes;
@@ -192,8 +193,9 @@ final class PromotionRules {
                         copy.id(),
                         new Lack(
                                 offsets,
-                                "The source now has " + Refusals.plural(offsets, "offset") + " that this topic lacks ("
-                                        + Refusals.some(ranges)
+                                "The source now has " + LinkErrors.plural(offsets, "offset")
+                                        + " that this topic lacks ("
+                                        + LinkErrors.some(ranges)
                                         + "). Stop the producers there, and send those records here."));
             }
         }

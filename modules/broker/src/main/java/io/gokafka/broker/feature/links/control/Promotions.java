@@ -166,7 +166,7 @@ final class Promotions {
         if (!behind.isEmpty()) {
             List<String> names = behind.keySet().stream().map(Copy::name).toList();
             Wait ofOthers = new Wait(
-                    "is promoted together with " + Refusals.some(names),
+                    "is promoted together with " + LinkErrors.some(names),
                     behind.values().stream().anyMatch(Wait::needsOperator));
             copies.forEach(copy -> hold(List.of(copy), behind.getOrDefault(copy, ofOthers)));
         }
@@ -214,7 +214,7 @@ final class Promotions {
                     ? incomplete.apply(copy)
                     : PromotionRules.notes(copy, findings);
         } catch (SourceException | RequestException e) {
-            return stale(link, Refusals.text(e));
+            return stale(link, LinkErrors.text(e));
         }
     }
 

@@ -102,7 +102,7 @@ final class SchemaGate implements RecordGate {
             askedAs = now;
             passedUpTo = covered;
         } catch (SourceException | RequestException e) {
-            failure = Refusals.text(e);
+            failure = LinkErrors.text(e);
             failedUpTo = fetches.get();
         }
     }

@@ -39,7 +39,7 @@ final class SourceConnection implements AutoCloseable {
             LinkDecisions.checkSameCluster(link, source.topics().clusterId());
             problem = "";
         } catch (SourceException | RequestException e) {
-            problem = Refusals.text(e);
+            problem = LinkErrors.text(e);
             if (e instanceof RequestException) {
                 disconnect(); // the connection has learnt the other cluster's brokers, and might stay with them
             }

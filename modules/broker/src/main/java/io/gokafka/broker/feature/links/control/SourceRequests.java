@@ -66,7 +66,7 @@ final class SourceRequests {
                         ? new CheckLink.Result("", List.of(), 0, 0, 0, List.of(), List.of(), List.of())
                         : check(new CheckLink(request.source(), request.scope())));
         if (!created.plan().obstacles().isEmpty()) {
-            throw Refusals.invalid("the link is not created. "
+            throw LinkErrors.invalid("the link is not created. "
                     + String.join(" ", created.plan().obstacles()));
         }
         var _ = LeaderWork.apply(kernel, request, client, () -> {
@@ -106,7 +106,7 @@ final class SourceRequests {
                     request.source().orElseThrow(),
                     LinkDecisions.known(cluster.image(), request.name()).source());
         } catch (SourceException e) {
-            throw Refusals.ofSource(e);
+            throw LinkErrors.ofSource(e);
         }
     }
 
@@ -132,9 +132,9 @@ final class SourceRequests {
         try (Source source = sources.open(contact.addresses(), new SourceSettings(contact.settings()))) {
             return reading.from(source);
         } catch (ConfigException e) {
-            throw new RequestException(ErrorCode.INVALID_CONFIG, Refusals.text(e));
+            throw new RequestException(ErrorCode.INVALID_CONFIG, LinkErrors.text(e));
         } catch (SourceException e) {
-            throw Refusals.ofSource(e);
+            throw LinkErrors.ofSource(e);
         } finally {
             slots.release();
         }

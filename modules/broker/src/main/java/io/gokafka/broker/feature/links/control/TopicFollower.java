@@ -86,7 +86,7 @@ record TopicFollower(ClusterCalls cluster, InstantSource clock) {
                     noteGone(followed, topic.name(), "has deleted the topic, and created another of the same name");
                 }
             } catch (SourceException | RequestException e) {
-                followed.problems().put(topic.name(), Refusals.text(e));
+                followed.problems().put(topic.name(), LinkErrors.text(e));
             }
         }
         absent.forEach(name -> explain(followed, name, Objects.requireNonNull(settings.get(name))));
@@ -107,7 +107,7 @@ record TopicFollower(ClusterCalls cluster, InstantSource clock) {
                     && refusal.reason() == SourceException.Reason.MISSING) {
                 noteGone(followed, absent, "has deleted the topic");
             } else {
-                followed.problems().put(absent, Refusals.text(failure));
+                followed.problems().put(absent, LinkErrors.text(failure));
             }
         }
     }

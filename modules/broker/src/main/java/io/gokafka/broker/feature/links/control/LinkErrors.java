@@ -8,10 +8,10 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 
 /** The errors of the requests about links, and the words that they share. */
-final class Refusals {
+final class LinkErrors {
     private static final int MOST_NAMES = 3;
 
-    private Refusals() {}
+    private LinkErrors() {}
 
     static RequestException invalid(String message) {
         return new RequestException(ErrorCode.INVALID_REQUEST, message);
