@@ -3,8 +3,8 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.Replica;
-import io.gokafka.broker.partition.Room;
 import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -21,44 +21,43 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Deletes what was set aside of damaged logs: when the replica that began anew has been whole for a day; and before that when the
- * disk has less than its reserve, for then the replica could not become whole, provided that its group has a leader, which has
- * everything.
+ * Deletes damaged logs that were set aside, once the new replica has been caught up for a day. A log is deleted earlier when the disk is below its
+ * reserve, because the replica could not catch up then. Both cases need a leader, which has all committed entries.
  *
- * <p>Since when a replica is whole is not remembered over a restart.
+ * <p>The day begins anew after a restart.
  *
  * <p>Threading: one thread at a time calls {@link #pass}; {@link #start} makes a worker for it.
  */
 public final class SetAsideLogs {
-    /** For how long there is something for people to look at. */
+    /** How long a damaged log stays for inspection after its replica has caught up. */
     static final Duration KEPT = Duration.ofDays(1);
 
     private static final System.Logger LOG = System.getLogger(SetAsideLogs.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** A replica of which an older log is kept in a place. */
+    /** A replica whose old log is set aside at {@code place}. */
     private record BegunAnew(Replica replica, Path place, boolean whole) {}
 
     private final Storage storage;
     private final Supplier<Collection<Replica>> replicas;
-    private final Room room;
+    private final FreeSpace freeSpace;
     private final InstantSource clock;
     private final Map<Replica, Instant> wholeSince = new HashMap<>();
 
-    SetAsideLogs(Storage storage, Supplier<Collection<Replica>> replicas, Room room, InstantSource clock) {
+    SetAsideLogs(Storage storage, Supplier<Collection<Replica>> replicas, FreeSpace freeSpace, InstantSource clock) {
         this.storage = storage;
         this.replicas = replicas;
-        this.room = room;
+        this.freeSpace = freeSpace;
         this.clock = clock;
     }
 
     /**
-     * Starts a worker that does it.
+     * Starts a worker that deletes the logs.
      *
-     * @param replicas those that are there now
+     * @param replicas the replicas that are open now
      */
-    public static Worker start(Storage storage, Supplier<Collection<Replica>> replicas, Room room) {
-        SetAsideLogs logs = new SetAsideLogs(storage, replicas, room, InstantSource.system());
+    public static Worker start(Storage storage, Supplier<Collection<Replica>> replicas, FreeSpace freeSpace) {
+        SetAsideLogs logs = new SetAsideLogs(storage, replicas, freeSpace, InstantSource.system());
         return Worker.start("set-aside-logs", INTERVAL, logs::pass);
     }
 
@@ -73,7 +72,7 @@ public final class SetAsideLogs {
             }
         }
         wholeSince.keySet().retainAll(all.stream().map(BegunAnew::replica).collect(Collectors.toSet()));
-        all.sort(Comparator.comparing(BegunAnew::whole).reversed()); // so that the others' stay if they can
+        all.sort(Comparator.comparing(BegunAnew::whole).reversed()); // caught-up replicas' old logs go first
         all.forEach(this::consider);
     }
 
@@ -82,14 +81,14 @@ public final class SetAsideLogs {
         if (anew.whole()
                 && !wholeSince.computeIfAbsent(anew.replica(), whole -> now).isAfter(now.minus(KEPT))) {
             discard(anew, "the replica has been whole again for " + KEPT.toHours() + " hours");
-        } else if (isShort(room)) {
+        } else if (isShort(freeSpace)) {
             discard(anew, "the disk is full, and the group has a leader, from which this replica gets everything");
         }
     }
 
-    /** Whether the disk has less than its reserve even now: what was deleted a moment ago may be enough. */
-    static boolean isShort(Room room) {
-        return !room.isThere() && !room.leavesReserve(0);
+    /** Whether the disk is still below its reserve. Queries the disk, because the last deletion may have freed enough. */
+    static boolean isShort(FreeSpace freeSpace) {
+        return !freeSpace.hasFreeSpace() && !freeSpace.leavesReserve(0);
     }
 
     static boolean isWhole(Replica replica) {

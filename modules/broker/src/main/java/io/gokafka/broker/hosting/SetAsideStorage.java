@@ -1,8 +1,8 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.broker.offline.Folders;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.Replica;
-import io.gokafka.broker.partition.Room;
 import io.gokafka.broker.thread.Worker;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -17,12 +17,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the folder of a whole storage that was set aside for its damage, as {@link SetAsideLogs} does what was set aside of single logs:
- * when all replicas of the broker have been whole for a day; and before that when the disk has less than its reserve, provided that
- * each of their groups has a leader, which has everything. While one has none, as the only replica of a partition, all of it stays.
+ * Deletes the folder of a damaged storage that was set aside, as {@link SetAsideLogs} does for single logs. The folder goes when all replicas of the
+ * broker have been caught up for a day, or earlier when the disk is below its reserve. Every group needs a leader, which has all committed entries.
+ * While a group has none, as when the only replica was lost, the whole folder stays.
  *
- * <p>Not within an hour, as long as its time has a second damage refused (see the lifecycle's {@code StorageRepair}). Since when replicas are
- * whole is not remembered over a restart.
+ * <p>The folder stays for at least an hour, because the lifecycle's {@code StorageRepair} refuses a second repair by the folder's time. The day
+ * begins anew after a restart.
  *
  * <p>Threading: one thread at a time calls {@link #pass}; {@link #start} makes a worker for it.
  */
@@ -35,32 +35,37 @@ public final class SetAsideStorage {
     private final Path place;
     private final Supplier<Collection<Replica>> replicas;
     private final BooleanSupplier all;
-    private final Room room;
+    private final FreeSpace freeSpace;
     private final InstantSource clock;
     private @Nullable Instant wholeSince;
 
     SetAsideStorage(
-            Path place, Supplier<Collection<Replica>> replicas, BooleanSupplier all, Room room, InstantSource clock) {
+            Path place,
+            Supplier<Collection<Replica>> replicas,
+            BooleanSupplier all,
+            FreeSpace freeSpace,
+            InstantSource clock) {
         this.place = place;
         this.replicas = replicas;
         this.all = all;
-        this.room = room;
+        this.freeSpace = freeSpace;
         this.clock = clock;
     }
 
     /**
-     * Starts a worker that does it.
+     * Starts a worker that deletes the folder.
      *
-     * @param place of the folder, which need not be there
-     * @param replicas those that are there now
-     * @param all whether these are all that this broker is to have
+     * @param place the folder, which need not exist
+     * @param replicas the replicas that are open now
+     * @param all whether all replicas that are assigned to this broker are open
      */
-    public static Worker start(Path place, Supplier<Collection<Replica>> replicas, BooleanSupplier all, Room room) {
-        SetAsideStorage storage = new SetAsideStorage(place, replicas, all, room, InstantSource.system());
+    public static Worker start(
+            Path place, Supplier<Collection<Replica>> replicas, BooleanSupplier all, FreeSpace freeSpace) {
+        SetAsideStorage storage = new SetAsideStorage(place, replicas, all, freeSpace, InstantSource.system());
         return Worker.start("set-aside-storage", INTERVAL, storage::pass);
     }
 
-    /** Deletes it if it need not be kept any more. What fails is tried again in the next pass. */
+    /** Deletes the folder when it is no longer needed. A failed deletion is tried again in the next pass. */
     void pass() {
         try {
             if (Files.isDirectory(place)) {
@@ -84,7 +89,7 @@ public final class SetAsideStorage {
         }
         if (wholeSince != null && !wholeSince.isAfter(now.minus(SetAsideLogs.KEPT))) {
             delete("all replicas have been whole again for " + SetAsideLogs.KEPT.toHours() + " hours");
-        } else if (led && SetAsideLogs.isShort(room) && isOlderThanAnHour(now)) {
+        } else if (led && SetAsideLogs.isShort(freeSpace) && isOlderThanAnHour(now)) {
             delete("the disk is full, and each partition has a leader, from which this broker gets everything");
         }
     }

@@ -30,7 +30,7 @@ public record SetAsideUpkeep(
         DiskSpace space,
         long maxBytes,
         InstantSource clock) {
-    /** Between two passes. */
+    /** The time between two passes. */
     public static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final System.Logger LOG = System.getLogger(SetAsideUpkeep.class.getName());
@@ -39,14 +39,15 @@ public record SetAsideUpkeep(
     private static final int DISK_PART = 20;
 
     /**
-     * Looks once.
+     * Runs one pass.
      *
      * @param isCurrent whether the metadata has all that happened before this broker's start
      */
     public void pass(boolean isCurrent) {
         // Cut records need no new space, so only a full disk lowers the bound.
-        long bound =
-                space.isThere() ? maxBytes : Math.min(maxBytes, space.figures().total() / DISK_PART);
+        long bound = space.hasFreeSpace()
+                ? maxBytes
+                : Math.min(maxBytes, space.figures().total() / DISK_PART);
         for (Item item : beyondBounds(folder.list(), bound, clock.instant())) {
             folder.delete(item);
             LOG.log(
@@ -78,7 +79,7 @@ public record SetAsideUpkeep(
         disks.warn("orphans", warning);
     }
 
-    /** The oldest cut records, as far as they are too old, too large or too many. Pure. */
+    /** The oldest files of cut records that exceed the limits of age, size or number. Pure. */
     static List<Item> beyondBounds(List<Item> oldestFirst, long maxBytes, Instant now) {
         List<Item> beyond = new ArrayList<>();
         long bytes = 0;

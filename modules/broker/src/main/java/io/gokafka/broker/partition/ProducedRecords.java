@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param topic topics take turns at the threads
  */
 record ProducedRecords(String topic, RecordBatch batch) {
-    /** Up to four such batches are handled side by side. */
+    /** Up to four batches of this decompressed size are handled at once. */
     static final int MEDIUM_BYTES = partOfHeap(128);
 
     /** A batch is in memory up to four times while it is compressed again. */
@@ -25,41 +25,41 @@ record ProducedRecords(String topic, RecordBatch batch) {
 
     private static final int MAX_CHECKED_BYTES = partOfHeap(8);
 
-    /** Compressing this much takes about as long as decompressing {@link Unfolding#SMALL_BYTES}. */
+    /** Compressing this much takes about as long as decompressing {@link Decompression#SMALL_BYTES}. */
     private static final int QUICK_BYTES = 128 << 10;
 
     private static final CpuThreads MEDIUM = new CpuThreads("compressed batches");
     private static final CpuThreads SLOW = new CpuThreads("batches with a high compression level", 1, 4096);
 
     private static int partOfHeap(int parts) {
-        return Math.clamp(MemoryAccount.HEAP.partOfHeap(parts), Unfolding.SMALL_BYTES, Unfolding.MAX_BYTES);
+        return Math.clamp(MemoryAccount.HEAP.partOfHeap(parts), Decompression.SMALL_BYTES, Decompression.MAX_BYTES);
     }
 
     <T> T check(Function<RawRecords, T> check) {
         if (batch.compression() == Compression.NONE) {
             return check.apply(RawRecords.of(batch));
         }
-        return here(Unfolding.SMALL_BYTES, check).orElseGet(() -> onThreads(MAX_CHECKED_BYTES, check));
+        return here(Decompression.SMALL_BYTES, check).orElseGet(() -> onThreads(MAX_CHECKED_BYTES, check));
     }
 
-    /** @param isSlow whether the work may take seconds, for which no other topic must wait */
+    /** @param isSlow whether the work may take seconds; such work gets its own thread, so that other topics need not wait */
     <T> T rewrite(boolean isSlow, Function<RawRecords, T> work) {
         if (batch.sizeInBytes() > MAX_REWRITTEN_BYTES) {
             throw new InvalidBatchException.TooLarge(MAX_REWRITTEN_BYTES);
         }
         if (isSlow) {
-            return SLOW.call(source(), () -> Unfolding.counted(RawRecords.of(batch, MAX_REWRITTEN_BYTES), work));
+            return SLOW.call(source(), () -> Decompression.counted(RawRecords.of(batch, MAX_REWRITTEN_BYTES), work));
         }
         return here(QUICK_BYTES, work).orElseGet(() -> onThreads(MAX_REWRITTEN_BYTES, work));
     }
 
-    /** One request may have thousands of batches, so Raft's threads get the carrier after a larger batch. */
+    /** Works on the caller's thread. One request may have thousands of batches, so the thread yields to Raft's threads after a larger batch. */
     @SuppressWarnings("ThreadPriorityCheck") // a virtual thread is never preempted
     private <T> Optional<T> here(int maxBytes, Function<RawRecords, T> work) {
         // Does not hold the records, so that a thread that has yielded takes no memory.
         record Done<R>(R result, int bytes) {}
-        Optional<Done<T>> done = Unfolding.within(batch, maxBytes)
-                .map(records -> new Done<>(Unfolding.counted(records, work), records.sizeInBytes()));
+        Optional<Done<T>> done = Decompression.within(batch, maxBytes)
+                .map(records -> new Done<>(Decompression.counted(records, work), records.sizeInBytes()));
         if (done.isPresent() && done.get().bytes() > maxBytes / 8) {
             Thread.yield();
         }
@@ -69,9 +69,10 @@ record ProducedRecords(String topic, RecordBatch batch) {
     private <T> T onThreads(int maxBytes, Function<RawRecords, T> work) {
         return MEDIUM.call(
                         source(),
-                        () -> Unfolding.within(batch, MEDIUM_BYTES).map(records -> Unfolding.counted(records, work)))
-                .orElseGet(() ->
-                        Unfolding.LARGE.call(source(), () -> Unfolding.counted(RawRecords.of(batch, maxBytes), work)));
+                        () -> Decompression.within(batch, MEDIUM_BYTES)
+                                .map(records -> Decompression.counted(records, work)))
+                .orElseGet(() -> Decompression.LARGE.call(
+                        source(), () -> Decompression.counted(RawRecords.of(batch, maxBytes), work)));
     }
 
     private List<String> source() {

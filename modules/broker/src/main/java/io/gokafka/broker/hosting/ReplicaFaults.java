@@ -5,7 +5,7 @@ import io.gokafka.api.storage.Shortage;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.partition.Room;
+import io.gokafka.broker.partition.FreeSpace;
 import java.lang.System.Logger.Level;
 import java.nio.file.FileSystemException;
 import java.util.HashSet;
@@ -14,23 +14,22 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Judges what has stopped a replica or kept it from being opened, says what helps, and notes why the partition does not work meanwhile.
+ * Chooses the remedy for a replica that has stopped or cannot be opened, and records why the partition does not work meanwhile.
  *
  * <p>Threading: for the worker of the {@link PartitionHost}, except {@link #isLost}.
  */
-final class Troubles {
-    private static final System.Logger LOG = System.getLogger(Troubles.class.getName());
+final class ReplicaFaults {
+    private static final System.Logger LOG = System.getLogger(ReplicaFaults.class.getName());
     private static final String SUCCESSOR = "another broker to lead it, before its old log is set aside";
 
-    /** What helps. */
     enum Remedy {
-        /** Nothing yet: it is to be looked at again. */
+        /** Check again later. */
         WAIT,
-        /** To open the same log, as after a crash. */
+        /** Reopen the same log, as after a crash. */
         OPEN,
-        /** To set the log aside, and get everything from the others. */
+        /** Set the log aside, and copy everything from the other replicas. */
         BEGIN_ANEW,
-        /** Nothing that this broker can do. */
+        /** This broker cannot repair the replica. */
         NONE
     }
 
@@ -38,75 +37,77 @@ final class Troubles {
     private final ClusterMetadata metadata;
     private final GroupTies ties;
     private final Repairs repairs;
-    private final Room room;
+    private final FreeSpace freeSpace;
     private final Absences absences;
     private final Set<PartitionKey> broken = new HashSet<>();
     private final Set<PartitionKey> waiting = new HashSet<>();
-    /** Whose logs were set aside: what was acknowledged was in them. */
+    /** The partitions whose logs were set aside, together with their acknowledged records. */
     private final Set<PartitionKey> lost = ConcurrentHashMap.newKeySet();
 
-    Troubles(BrokerId self, ClusterMetadata metadata, GroupTies ties, Repairs repairs, Room room, Absences absences) {
+    ReplicaFaults(
+            BrokerId self,
+            ClusterMetadata metadata,
+            GroupTies ties,
+            Repairs repairs,
+            FreeSpace freeSpace,
+            Absences absences) {
         this.self = self;
         this.metadata = metadata;
         this.ties = ties;
         this.repairs = repairs;
-        this.room = room;
+        this.freeSpace = freeSpace;
         this.absences = absences;
     }
 
-    /** Whether nothing helps. */
+    /** Whether the replica has a fault without a remedy. */
     boolean isBroken(PartitionKey key) {
         return broken.contains(key);
     }
 
-    /** Whether the log was set aside, with what was acknowledged; for any thread. */
+    /** Whether the partition's log was set aside, together with its acknowledged records; for any thread. */
     boolean isLost(PartitionKey key) {
         return lost.contains(key);
     }
 
-    /** Its log is set aside from now on. */
-    void lose(PartitionKey key) {
+    /** Records that the partition's log is being set aside. */
+    void markLost(PartitionKey key) {
         lost.add(key);
         waiting.remove(key);
         absences.begin(key, new Absence("its log was damaged, and it begins anew", false));
     }
 
-    /**
-     * It is about to be opened; why it was not until now stays the reason.
-     *
-     * @param isStored whether its log is here
-     */
+    /** Records that the replica is being opened, unless an earlier reason is recorded. {@code isStored} says whether the log exists here. */
     void opening(PartitionKey key, boolean isStored) {
         if (!absences.has(key)) {
             absences.begin(key, new Absence("it is being opened", !isLost(key), isStored));
         }
     }
 
-    /** It works. */
-    void areOver(PartitionKey key) {
+    /** The replica works again. */
+    void clear(PartitionKey key) {
         waiting.remove(key);
         absences.end(key);
     }
 
-    /** It is not to be here any more. */
+    /** The replica no longer belongs on this broker. */
     void forget(PartitionKey key) {
-        areOver(key);
+        clear(key);
         broken.remove(key);
         lost.remove(key);
     }
 
     /**
-     * What helps one that could not be opened; to wait means to open it again.
+     * The remedy for a replica that could not be opened. {@code WAIT} means that the opening is tried again.
      *
-     * @param isAnew whether its log had just been set aside
+     * @param isAnew whether the replica's log had just been set aside
      */
     Remedy afterOpening(ClusterImage.Topic topic, PartitionKey key, RuntimeException failure, boolean isAnew) {
         Optional<Shortage> shortage = Shortage.of(failure);
         if (shortage.isPresent()) {
-            await(what(shortage.get()), topic, key, failure, !isLost(key));
+            await(resource(shortage.get()), topic, key, failure, !isLost(key));
             return Remedy.WAIT;
         }
-        Remedy remedy = isAnew ? Remedy.NONE : ofLog(topic, key, 0, failure);
+        Remedy remedy = isAnew ? Remedy.NONE : remedyForLog(topic, key, 0, failure);
         if (remedy == Remedy.NONE) {
             giveUp(key, failure);
             LOG.log(
@@ -118,26 +119,22 @@ final class Troubles {
         return remedy;
     }
 
-    /**
-     * What helps one that has stopped.
-     *
-     * @param lastTerm that of its log
-     */
+    /** The remedy for a replica that has stopped. {@code lastTerm} is the last term of its log. */
     Remedy afterFault(ClusterImage.Topic topic, PartitionKey key, Throwable fault, long lastTerm) {
         Optional<Shortage> shortage = Shortage.of(fault);
         if (shortage.isPresent()) {
-            await(what(shortage.get()), topic, key, fault, !isLost(key));
-            return shortage.get() != Shortage.SPACE || room.isThere() ? Remedy.OPEN : Remedy.WAIT;
+            await(resource(shortage.get()), topic, key, fault, !isLost(key));
+            return shortage.get() != Shortage.SPACE || freeSpace.hasFreeSpace() ? Remedy.OPEN : Remedy.WAIT;
         }
-        Remedy remedy = ofLog(topic, key, lastTerm, fault);
+        Remedy remedy = remedyForLog(topic, key, lastTerm, fault);
         if (remedy == Remedy.NONE) {
-            giveUp(key, fault); // it stays, and says so
+            giveUp(key, fault); // the replica stays stopped, and is reported
         }
         return remedy;
     }
 
-    private Remedy ofLog(ClusterImage.Topic topic, PartitionKey key, long lastTerm, Throwable failure) {
-        if (isNeeded(topic, key, lastTerm, failure)) {
+    private Remedy remedyForLog(ClusterImage.Topic topic, PartitionKey key, long lastTerm, Throwable failure) {
+        if (mayBeOnlyCopy(topic, key, lastTerm, failure)) {
             await(SUCCESSOR, topic, key, failure, false);
             return Remedy.WAIT;
         }
@@ -146,31 +143,31 @@ final class Troubles {
                 : Remedy.NONE;
     }
 
-    /** Whether a damaged log may be the only one that has what was acknowledged, for as long as nobody else leads. */
-    private boolean isNeeded(ClusterImage.Topic topic, PartitionKey key, long lastTerm, Throwable failure) {
+    /** Whether an unusable log may be the only copy of acknowledged records, because no other broker has become leader. */
+    private boolean mayBeOnlyCopy(ClusterImage.Topic topic, PartitionKey key, long lastTerm, Throwable failure) {
         return Repairs.isOfLog(failure)
                 && others(topic, key) > 0
                 && !(metadata.isOfThisLife() && ties.haveSuccessor(metadata.image(), key, lastTerm));
     }
 
-    /** How many other brokers are to have a replica. */
+    /** How many other brokers have a replica assigned. */
     private int others(ClusterImage.Topic topic, PartitionKey key) {
         return (int) topic.replicas(key.partition()).stream()
                 .filter(replica -> !replica.equals(self))
                 .count();
     }
 
-    private void await(String what, ClusterImage.Topic topic, PartitionKey key, Throwable why, boolean willCome) {
-        absences.begin(key, new Absence("it waits for " + what + ": " + text(why), willCome));
+    private void await(String awaited, ClusterImage.Topic topic, PartitionKey key, Throwable why, boolean willCome) {
+        absences.begin(key, new Absence("it waits for " + awaited + ": " + text(why), willCome));
         LOG.log(
                 waiting.add(key) ? Level.WARNING : Level.DEBUG,
                 "partition {0} waits for {1}: {2}",
                 name(topic, key),
-                what,
+                awaited,
                 text(why));
     }
 
-    /** What has failed, and what that came of. */
+    /** A failure's message, with its root cause. */
     private static String text(Throwable why) {
         Throwable root = why;
         while (root.getCause() != null) {
@@ -184,7 +181,7 @@ final class Troubles {
         return message.contains(cause) ? message : message + " (" + cause + ")";
     }
 
-    private static String what(Shortage shortage) {
+    private static String resource(Shortage shortage) {
         return switch (shortage) {
             case SPACE -> "space";
             case FILES -> "files that it may open";

@@ -1,0 +1,51 @@
+package io.gokafka.broker.partition;
+
+/**
+ * Whether the disk has space for more records. A reserve is kept for writes that cannot be refused: votes, the cluster's logs and snapshots.
+ *
+ * <p>Threading: safe for use by several threads. Cheap: a call blocks at most for one query of the disk's free space.
+ */
+public interface FreeSpace {
+    /** A disk that is never full. */
+    FreeSpace ALWAYS = new FreeSpace() {
+        @Override
+        public boolean hasFreeSpace() {
+            return true;
+        }
+
+        @Override
+        public boolean allowsLeaderAppend(int bytes) {
+            return true;
+        }
+
+        @Override
+        public boolean allowsFollowerAppend(int bytes) {
+            return true;
+        }
+
+        @Override
+        public boolean leavesReserve(long bytes) {
+            return true;
+        }
+    };
+
+    /** Whether there is more space than the reserve. */
+    boolean hasFreeSpace();
+
+    /** Whether a leader may append this many bytes from a producer. */
+    boolean allowsLeaderAppend(int bytes);
+
+    /**
+     * Whether a follower may append this many bytes. A follower may use a part of the reserve, so that a leader's last records fit on all disks of
+     * equal size.
+     */
+    boolean allowsFollowerAppend(int bytes);
+
+    /** Whether the new replica of a move may append this many bytes. A move must leave space for the partitions that are here already. */
+    default boolean allowsLearnerAppend(int bytes) {
+        return allowsFollowerAppend(bytes);
+    }
+
+    /** Whether the whole reserve remains after a write that could wait, such as a compaction's. Queries the disk. */
+    boolean leavesReserve(long bytes);
+}
