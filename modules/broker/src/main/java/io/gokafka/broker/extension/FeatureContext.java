@@ -1,4 +1,6 @@
 package io.gokafka.broker.extension;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Collections;
 
 import io.gokafka.broker.hosting.InternalTopic;
 import io.gokafka.broker.request.KernelServices;
@@ -24,6 +26,7 @@ public final class FeatureContext {
     private final PortableStates states;
     private final List<Worker> jobs = new ArrayList<>();
     private final List<HttpRoutes> routes = new ArrayList<>();
+    private final List<FeatureMetrics> metrics = new CopyOnWriteArrayList<>();
     private final Map<Class<?>, Object> services = new HashMap<>();
     private final Set<Class<?>> missed = new HashSet<>();
 
@@ -65,6 +68,16 @@ public final class FeatureContext {
     /** Adds pages to the HTTP port. The routes that were added first are asked first. */
     public void addRoutes(HttpRoutes pages) {
         routes.add(pages);
+    }
+
+    /** Adds metrics to the page {@code /metrics}. */
+    public void addMetrics(FeatureMetrics own) {
+        metrics.add(own);
+    }
+
+    /** The metrics of all features, also of those that are installed later. A feature may keep this list. */
+    public List<FeatureMetrics> metrics() {
+        return Collections.unmodifiableList(metrics);
     }
 
     /**

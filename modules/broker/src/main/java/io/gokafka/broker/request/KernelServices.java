@@ -71,6 +71,11 @@ public record KernelServices(
                 new Failures(directory));
     }
 
+    /** Calls this broker and other brokers. */
+    public ClusterCaller caller() {
+        return new ClusterCaller(this);
+    }
+
     /** Asks the leaders of partitions. */
     public PartitionLeaders partitionLeaders() {
         return peers::askLeaders;

@@ -1,4 +1,6 @@
 package io.gokafka.broker.transfer;
+import io.gokafka.broker.security.access.Changes;
+import io.gokafka.broker.request.ClusterCaller;
 
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.ExportState;
@@ -23,7 +25,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Exports and imports ACLs. Each imported change stands in the audit log. */
-record AclState(ClusterCalls cluster) implements PortableState<AclRules> {
+record AclState(ClusterCaller cluster) implements PortableState<AclRules> {
     private static final int AT_ONCE = 1_000;
 
     @Override
@@ -168,7 +170,7 @@ record AclState(ClusterCalls cluster) implements PortableState<AclRules> {
     }
 
     private void write(AlterAcls request, String importer) throws InterruptedException {
-        var _ = ClusterCalls.committed(cluster.kernel().metadata().alterAcls(request));
-        cluster.audit(importer, Right.cluster(Operation.ALTER), request);
+        var _ = cluster.committed(cluster.kernel().metadata().alterAcls(request));
+        cluster.audit(importer, Right.cluster(Operation.ALTER), AlterAcls.class, Changes.of(request));
     }
 }

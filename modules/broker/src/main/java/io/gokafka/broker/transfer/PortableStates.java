@@ -31,8 +31,8 @@ public final class PortableStates {
     public PortableStates(KernelServices kernel) {
         ClusterMetadata metadata = kernel.metadata();
         gate = new ImportGate(metadata::image, () -> metadata.replica().role().term());
-        add(new AclState(new ClusterCalls(kernel)));
-        add(new QuotaState(new ClusterCalls(kernel)));
+        add(new AclState(kernel.caller()));
+        add(new QuotaState(kernel.caller()));
         kernel.router()
                 .addBlocking(
                         ExportState.class,

@@ -1,4 +1,6 @@
 package io.gokafka.broker.transfer;
+import io.gokafka.broker.security.access.Changes;
+import io.gokafka.broker.request.ClusterCaller;
 
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.ExportState;
@@ -16,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Exports and imports quotas. The other cluster's limit replaces a limit here. Each imported change stands in the audit log. */
-record QuotaState(ClusterCalls cluster) implements PortableState<SourceAccess.Quotas> {
+record QuotaState(ClusterCaller cluster) implements PortableState<SourceAccess.Quotas> {
     private record Key(QuotaEntity entity, QuotaType type) {}
 
     @Override
@@ -98,8 +100,8 @@ record QuotaState(ClusterCalls cluster) implements PortableState<SourceAccess.Qu
             AlterQuotas request = limit == null
                     ? new AlterQuotas(key.entity(), Map.of(), List.of(key.type()), false)
                     : new AlterQuotas(key.entity(), Map.of(key.type(), limit), List.of(), false);
-            var _ = ClusterCalls.committed(cluster.kernel().metadata().alterQuotas(request));
-            cluster.audit(importer, Right.cluster(Operation.ALTER_CONFIGS), request);
+            var _ = cluster.committed(cluster.kernel().metadata().alterQuotas(request));
+            cluster.audit(importer, Right.cluster(Operation.ALTER_CONFIGS), AlterQuotas.class, Changes.of(request));
         }
     }
 

@@ -1,4 +1,6 @@
 package io.gokafka.broker.coordinator;
+import io.gokafka.api.TopicNames;
+import java.time.InstantSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -113,7 +115,8 @@ final class CoordinatorRuntimeTest {
         raft(0).follow(Optional.empty());
 
         runtime.tick().join();
-        world.groups.tick().join();
+        var otherType = new CoordinatorType<>("others", "other", TopicNames.CONSUMER_OFFSETS, Counters.class, InstantSource.system(), Counters.State::new, Counters::new);
+        CoordinatorInstallation.install(new FeatureContext(world.kernel), otherType, 2, FeatureLevel.BASE).tick().join();
         assertEquals(0, follower.ticks.get());
         assertEquals(1, runtime.require(IN_PARTITION_1).ticks.get());
     }

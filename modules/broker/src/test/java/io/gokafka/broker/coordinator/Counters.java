@@ -59,7 +59,7 @@ final class Counters implements Coordinator {
     final AtomicInteger ticks = new AtomicInteger();
     final List<Boolean> leadership = new CopyOnWriteArrayList<>();
 
-    private Counters(CoordinatorContext<State> context) {
+    Counters(CoordinatorContext<State> context) {
         this.context = context;
         this.decider = new Decider<>(context.operations());
     }

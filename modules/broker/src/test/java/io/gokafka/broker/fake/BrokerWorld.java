@@ -1,4 +1,9 @@
 package io.gokafka.broker.fake;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.api.TopicNames;
+import io.gokafka.broker.extension.BrokerFeature;
+import java.util.function.LongSupplier;
+import java.util.function.Function;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
@@ -27,18 +32,8 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.config.BrokerKeys;
 import io.gokafka.broker.config.BrokerSettings;
-import io.gokafka.broker.coordinator.CoordinatorClock;
-import io.gokafka.broker.coordinator.CoordinatorRuntime;
-import io.gokafka.broker.coordinator.ImageTopics;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.extension.FeatureContext;
-import io.gokafka.broker.feature.group.GroupCoordinator;
-import io.gokafka.broker.feature.group.GroupFeature;
-import io.gokafka.broker.feature.group.GroupServices;
-import io.gokafka.broker.feature.group.config.GroupSettings;
-import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
-import io.gokafka.broker.feature.share.ShareFeature;
-import io.gokafka.broker.feature.transaction.TransactionFeature;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.InternalTopics;
 import io.gokafka.broker.hosting.LeaderReports;
@@ -90,11 +85,14 @@ public final class BrokerWorld implements AutoCloseable {
     private static final long LATER_TERM = 100;
 
     private static final Path WORKING_DIRECTORY = Path.of("").toAbsolutePath();
-    private static final Settings SETTINGS = new Settings(Map.of(
+    /** The broker's settings. */
+    public static final Settings SETTINGS = new Settings(Map.of(
             "data-dir", WORKING_DIRECTORY.toString(),
             "offsets-topic-partitions", "2",
             "share-topic-partitions", "1",
             "transactions-topic-partitions", "2"));
+
+    private static final Function<LongSupplier, List<BrokerFeature>> NO_FEATURES = _ -> List.of();
 
     /** What the leaders of other brokers answer. At first they are of an earlier version. */
     public volatile PartitionLeaders leaders = (keys, _, _) -> new PartitionLeaders.Answers(Map.of(), Set.copyOf(keys));
@@ -120,11 +118,8 @@ public final class BrokerWorld implements AutoCloseable {
     /** The internal topics of groups and transactions. */
     public final InternalTopics internalTopics;
 
-    /** The group coordinators; they tick only when a test says so. */
-    public final CoordinatorRuntime<GroupCoordinator> groups;
-
-    /** Whether the group coordinators take the broker for one that answers requests. */
-    public final AtomicBoolean isServing = new AtomicBoolean(true);
+    /** What the features have added. */
+    public final FeatureContext features;
 
     /** The jobs of the features. A test that begins one closes it. */
     public final List<Worker> jobs;
@@ -140,22 +135,32 @@ public final class BrokerWorld implements AutoCloseable {
     private HostedPartitions running = hosted;
     private PartitionHost host;
 
-    /** A broker that is the only member of its cluster and ready. */
+    /** A broker that is the only member of its cluster and ready. It has no features. */
     public BrokerWorld() {
         this(new MemoryDisk().open(), FreeSpace.ALWAYS);
     }
 
     /** The same, on a storage. */
     public BrokerWorld(Storage storage, FreeSpace freeSpace) {
-        this(storage, freeSpace, new ConsensusLimits("test", true, true));
+        this(storage, freeSpace, NO_FEATURES);
     }
 
     /** With a consensus that declares these limits. */
     public BrokerWorld(ConsensusLimits limits) {
-        this(new MemoryDisk().open(), FreeSpace.ALWAYS, limits);
+        this(new MemoryDisk().open(), FreeSpace.ALWAYS, limits, NO_FEATURES);
     }
 
-    private BrokerWorld(Storage storage, FreeSpace freeSpace, ConsensusLimits limits) {
+    /** With features, which are made from a monotonic clock that {@link #passForGroups} sets ahead. */
+    public BrokerWorld(Function<LongSupplier, List<BrokerFeature>> wanted) {
+        this(new MemoryDisk().open(), FreeSpace.ALWAYS, wanted);
+    }
+
+    /** With features, on a storage. */
+    public BrokerWorld(Storage storage, FreeSpace freeSpace, Function<LongSupplier, List<BrokerFeature>> wanted) {
+        this(storage, freeSpace, new ConsensusLimits("test", true, true), wanted);
+    }
+
+    private BrokerWorld(Storage storage, FreeSpace freeSpace, ConsensusLimits limits, Function<LongSupplier, List<BrokerFeature>> wanted) {
         this.freeSpace = freeSpace;
         slices = new CountingStorage(storage);
         metadata = ClusterMetadata.create(
@@ -193,24 +198,10 @@ public final class BrokerWorld implements AutoCloseable {
                 List.of(),
                 limits,
                 false);
-        CoordinatorClock clock =
-                new CoordinatorClock(InstantSource.system(), () -> System.nanoTime() + groupsAhead.get());
-        FeatureContext features = new FeatureContext(kernel); // no job of theirs is begun
-        Stream.of(new TransactionFeature(clock), new GroupFeature(clock), new ShareFeature(clock))
-                .forEach(feature ->
-                        feature.create(SETTINGS, TopicDirectory.EMPTY).install(features));
+        features = new FeatureContext(kernel); // no job of theirs is begun
+        wanted.apply(this::nanos).forEach(feature -> feature.create(SETTINGS, TopicDirectory.EMPTY).install(features));
         jobs = features.jobs();
-        TransactionCheck transactions = features.find(TransactionCheck.class).orElseThrow();
-        // A runtime has no state: this one finds the coordinators that the feature's runtime has opened.
-        GroupServices groupServices = new GroupServices(
-                GroupSettings.from(SETTINGS),
-                _ -> Map.of(),
-                new ImageTopics(metadata::latest),
-                clock,
-                () -> metadata.image().level(),
-                transactions,
-                new MemberTimeouts());
-        groups = new CoordinatorRuntime<>(groupServices.coordinatorType(), metadata, hosted, directory, isServing::get);
+        TransactionCheck transactions = features.find(TransactionCheck.class).orElse(TransactionCheck.NONE);
         factory = new PartitionFactory(
                 slices.storage(),
                 topic -> TopicConfig.defaults(LogConfig.DEFAULT, MAX_BATCH, TopicConfig.Retention.DEFAULT)
@@ -317,6 +308,16 @@ public final class BrokerWorld implements AutoCloseable {
         UUID id = metadata.image().topic(topic).orElseThrow().id();
         ReportLeaders report = new ReportLeaders(other, List.of(new ReportLeaders.Led(id, 0, LATER_TERM)));
         Await.result(metadata.reportLeaders(report));
+    }
+
+    /** The monotonic clock of the features. */
+    public long nanos() {
+        return System.nanoTime() + groupsAhead.get();
+    }
+
+    /** Creates the groups' topic in the metadata. Without the groups' feature its partitions stay closed. */
+    public void createInternalTopic() {
+        Await.result(metadata.createInternalTopic(TopicNames.CONSUMER_OFFSETS, 2, FeatureLevel.BASE, "groups"));
     }
 
     /** Lets time pass for the members of groups. */

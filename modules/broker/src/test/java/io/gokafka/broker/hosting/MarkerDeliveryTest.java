@@ -1,4 +1,6 @@
 package io.gokafka.broker.hosting;
+import io.gokafka.broker.feature.transaction.TransactionFeature;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Markers that reach a broker together. */
 final class MarkerDeliveryTest {
-    private final BrokerWorld world = new BrokerWorld();
+    private final BrokerWorld world = new BrokerWorld(_ -> List.of(new TransactionFeature(CoordinatorClock.system())));
     private final CountDownLatch turn = new CountDownLatch(1);
 
     @AfterEach

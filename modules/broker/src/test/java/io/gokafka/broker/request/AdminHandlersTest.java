@@ -133,7 +133,7 @@ final class AdminHandlersTest {
 
     @Test
     void internalTopicsAreDescribedButNotChanged() {
-        Await.result(world.send(new FindCoordinator("group")));
+        world.createInternalTopic();
         Resource offsets = new Resource.Topic(TopicNames.CONSUMER_OFFSETS);
         assertEquals(Source.DEFAULT, setting(offsets, "segment.bytes").source());
         assertEquals(

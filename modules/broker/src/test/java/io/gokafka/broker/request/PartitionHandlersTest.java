@@ -125,7 +125,7 @@ final class PartitionHandlersTest {
 
     @Test
     void theClustersOwnRecordsAreNotDeleted() {
-        Await.result(world.send(new FindCoordinator("group")));
+        world.createInternalTopic();
         assertEquals(ErrorCode.INTERNAL_TOPIC, refusal(new DeleteRecords(TopicNames.CONSUMER_OFFSETS, 0, 0, LONG)));
     }
 

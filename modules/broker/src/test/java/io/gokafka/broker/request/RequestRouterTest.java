@@ -85,7 +85,7 @@ final class RequestRouterTest {
         assertEquals(ErrorCode.INVALID_TOPIC, refusal(produce("..", 0)));
         assertEquals(ErrorCode.INVALID_TOPIC, refusal(produce("", 0)));
         assertEquals(ErrorCode.INTERNAL_TOPIC, refusal(produce("__consumer_offsets", 0)));
-        Await.result(world.send(new FindCoordinator("group")));
+        world.createInternalTopic();
         assertEquals(ErrorCode.INTERNAL_TOPIC, refusal(produce(TopicNames.CONSUMER_OFFSETS, 0)));
         world.group("t", 0).follow(Optional.of(new BrokerId("gone")));
         assertEquals(ErrorCode.NO_LEADER, refusal(produce("t", 0)));

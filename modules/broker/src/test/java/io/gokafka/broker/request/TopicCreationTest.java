@@ -1,4 +1,6 @@
 package io.gokafka.broker.request;
+import io.gokafka.broker.hosting.InternalTopic;
+import io.gokafka.broker.state.FeatureLevel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -30,6 +32,7 @@ final class TopicCreationTest {
     @Test
     void aBrokerThatTheLeaderTakesForAClientLetsItsOwnClientRetry() {
         try (BrokerWorld world = new BrokerWorld()) {
+            world.internalTopics.add(new InternalTopic(TopicNames.CONSUMER_OFFSETS, "groups", 1, FeatureLevel.BASE, (_, _, _, _) -> { throw new AssertionError("the topic is not created"); }));
             world.join(OTHER);
             world.consensus.group(LogId.CLUSTER).follow(Optional.of(OTHER));
             Peers peers = new Peers(BrokerInfo.RAFT, new RefusingInternalTopics(), world.metadata::image);

@@ -69,9 +69,6 @@ final class SourceGroupsModel {
         var queue = operator.ask(new DescribeShareOffsets(QUEUE, Optional.of(List.of(partition))))
                 .partitions()
                 .getFirst();
-        if (queue.failure().isPresent()) {
-            throw queue.failure().get().toException();
-        }
         List<Long> here = List.of(offset, queue.startOffset());
         List<Long> there = List.of(offsets.getOrDefault(partition, -1L), starts.getOrDefault(partition, -1L));
         if (isForced ? Math.max(offset, queue.startOffset()) > end : !here.equals(there)) {

@@ -1,4 +1,6 @@
 package io.gokafka.broker.feature.balance;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.broker.security.access.Changes;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
@@ -34,9 +36,9 @@ public final class BalanceFeature implements BrokerFeature {
         rules.add(
                 DescribeBalance.class,
                 (r, who) -> who.needs(Right.cluster(Operation.DESCRIBE)).ask(r));
-        rules.add(AlterBalance.class, (r, who) -> who.change(alter, r));
-        rules.add(PinPartitions.class, (r, who) -> who.change(alter, r));
-        rules.add(DrainBroker.class, (r, who) -> who.change(alter, r));
+        rules.add(AlterBalance.class, (r, who) -> who.change(alter, r, r.pause() ? "pause" : "start"));
+        rules.add(PinPartitions.class, (r, who) -> who.change(alter, r, auditLine(r)));
+        rules.add(DrainBroker.class, (r, who) -> who.change(alter, r, (r.cancel() ? "end the drain of " : "drain ") + r.id()));
     }
 
     /** Pins, drains and plans name the brokers of this cluster. */
@@ -53,7 +55,7 @@ public final class BalanceFeature implements BrokerFeature {
 
     private static void install(FeatureContext context, BalanceSettings settings) {
         KernelServices kernel = context.kernel();
-        BalanceJob job = new BalanceJob(new KernelAccess(kernel), settings, System::nanoTime);
+        BalanceJob job = new BalanceJob(new LiveCluster(kernel), settings, System::nanoTime);
         DrainHandover handover = new DrainHandover(kernel);
         Worker worker = Worker.of("balance", TICK, () -> {
             handover.pass();
@@ -67,6 +69,12 @@ public final class BalanceFeature implements BrokerFeature {
         context.addJob(worker);
         BalanceHandlers handlers = new BalanceHandlers(kernel, job);
         handlers.addTo(context.requests());
+        context.addMetrics((out, cluster) -> cluster.status().flatMap(DescribeStatus.Result::balance).ifPresent(balance -> BalanceMetrics.writeTo(balance, out)));
         context.provide(BalanceReport.class, handlers::report);
+    }
+
+    private static String auditLine(PinPartitions request) {
+        String partitions = Changes.cut(request.partitions().toString(), Changes.LONGEST_TEXT);
+        return (request.unpin() ? "unpin " : "pin ") + Changes.cut(request.topic(), 255) + (request.partitions().isEmpty() ? "" : ", partitions " + partitions);
     }
 }

@@ -18,7 +18,7 @@ import io.gokafka.broker.feature.contract.GroupConfigs;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupConfigRules;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.ImportReport;
 import io.gokafka.broker.transfer.ImportTerms;
@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Exports and imports the settings of single groups. A setting that an operator has made here stays. */
-record GroupConfigState(ClusterCalls cluster, ConsumerTimes times, ShareSettings share)
+record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSettings share)
         implements PortableState<GroupConfigs> {
     /** A setting of dead letters changes only together with its owner. */
     private record Value(String text, Optional<String> owner) {}
@@ -166,8 +166,8 @@ record GroupConfigState(ClusterCalls cluster, ConsumerTimes times, ShareSettings
             ownerKey(name).ifPresent(key -> all.add(change(key, value.flatMap(Value::owner))));
         });
         AlterGroupConfig request = new AlterGroupConfig(group, all, false, false);
-        var _ = ClusterCalls.committed(cluster.kernel().metadata().alterConfig(request, rules));
-        cluster.audit(importer, Right.group(Operation.ALTER_CONFIGS, group), request);
+        var _ = cluster.committed(cluster.kernel().metadata().alterConfig(request, rules));
+        cluster.audit(importer, Right.group(Operation.ALTER_CONFIGS, group), AlterGroupConfig.class, GroupAudit.of(request));
     }
 
     private static Change change(String name, Optional<String> value) {

@@ -25,7 +25,7 @@ import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.FeatureState;
 import java.time.Duration;
 import java.util.List;
@@ -99,7 +99,7 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);
             context.addJob(Worker.of("hanging-offsets", HANGING_OFFSETS_INTERVAL, offsets::look));
         });
-        ClusterCalls cluster = new ClusterCalls(kernel);
+        ClusterCaller cluster = kernel.caller();
         context.states()
                 .add(new OffsetState(cluster, coordinators, context.states().gate(), clock.wall()));
         context.states().add(new GroupConfigState(cluster, ConsumerTimes.from(settings), ShareSettings.from(settings)));

@@ -43,7 +43,7 @@ final class GroupRules {
         rules.add(
                 LeaveGroup.class,
                 (r, who) -> reads(who, r.group())
-                        .record(Right.group(Operation.READ, r.group()), Changes.of(r), ChangeKind.GROUP)
+                        .record(Right.group(Operation.READ, r.group()), GroupAudit.of(r), ChangeKind.GROUP)
                         .ask(r));
         rules.add(GroupHeartbeat.class, (r, who) -> heartbeat(r, reads(who, r.group())));
         rules.add(ShareGroupHeartbeat.class, (r, who) -> heartbeat(r, reads(who, r.group())));
@@ -52,9 +52,9 @@ final class GroupRules {
         rules.add(DescribeGroup.class, (r, who) -> describe(r, describes(who, r.group())));
         rules.add(
                 DeleteOffsets.class,
-                (r, who) -> deleteOffsets(r, who.changes(Right.group(Operation.DELETE, r.group()), Changes.of(r))));
-        rules.add(DeleteGroup.class, (r, who) -> who.change(Right.group(Operation.DELETE, r.group()), r));
-        rules.add(AlterGroupConfig.class, (r, who) -> who.change(Right.group(Operation.ALTER_CONFIGS, r.group()), r));
+                (r, who) -> deleteOffsets(r, who.changes(Right.group(Operation.DELETE, r.group()), r.partitions().stream().map(Changes::partition))));
+        rules.add(DeleteGroup.class, (r, who) -> who.change(Right.group(Operation.DELETE, r.group()), r, ""));
+        rules.add(AlterGroupConfig.class, (r, who) -> who.changes(Right.group(Operation.ALTER_CONFIGS, r.group()), GroupAudit.of(r)).ask(r));
         rules.add(ListGroups.class, GroupRules::list);
         rules.add(
                 ListConfiguredGroups.class,
@@ -123,9 +123,9 @@ final class GroupRules {
         if (request.member().isPresent() || request.transaction().isPresent()) {
             resets.noteProgress(request);
         } else if (resets.isReset(who.client(), request)) {
-            who.record(right, Changes.of(request), ChangeKind.GROUP);
+            who.record(right, GroupAudit.of(request), ChangeKind.GROUP);
         } else {
-            who.recordProgress(right, Changes.of(request));
+            who.recordProgress(right, GroupAudit.of(request));
         }
     }
 

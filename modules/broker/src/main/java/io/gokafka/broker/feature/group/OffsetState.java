@@ -18,7 +18,7 @@ import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.security.access.Asker;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.ImportGate;
 import io.gokafka.broker.transfer.ImportReport;
@@ -38,13 +38,13 @@ import java.util.stream.Stream;
 final class OffsetState implements PortableState<GroupOffsets> {
     private static final GroupOffsets NONE = new GroupOffsets(Map.of(), Set.of());
 
-    private final ClusterCalls cluster;
+    private final ClusterCaller cluster;
     private final CoordinatorRuntime<GroupCoordinator> coordinators;
     private final ImportGate gate;
     private final UnmarkedOffsets unmarked;
 
     OffsetState(
-            ClusterCalls cluster,
+            ClusterCaller cluster,
             CoordinatorRuntime<GroupCoordinator> coordinators,
             ImportGate gate,
             InstantSource clock) {
@@ -76,7 +76,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
     }
 
     private GroupOffsets coordinated(String group) throws InterruptedException {
-        return ClusterCalls.committed(coordinators.require(group).exportOffsets(group));
+        return cluster.committed(coordinators.require(group).exportOffsets(group));
     }
 
     private GroupOffsets stored(String group) throws InterruptedException {
@@ -175,7 +175,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
     public void store(ImportState request, RequestContext sender) throws InterruptedException {
         GroupOffsets sent = parse(request.data());
         OffsetImport wanted = new OffsetImport(sent.offsets(), sent.copied());
-        var _ = ClusterCalls.committed(coordinators
+        var _ = cluster.committed(coordinators
                 .require(request.part())
                 .importOffsets(
                         request.part(),

@@ -5,7 +5,7 @@ import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CopyOffsets;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.broker.feature.contract.GroupOffsets;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.ImportTerms;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -27,11 +27,11 @@ final class UnmarkedOffsets {
 
     private static final int MAX_GROUPS = 100_000;
 
-    private final ClusterCalls cluster;
+    private final ClusterCaller cluster;
     private final InstantSource clock;
     private final Map<String, Map<TopicPartition, Long>> written = new ConcurrentHashMap<>();
 
-    UnmarkedOffsets(ClusterCalls cluster, InstantSource clock) {
+    UnmarkedOffsets(ClusterCaller cluster, InstantSource clock) {
         this.cluster = cluster;
         this.clock = clock;
     }

@@ -1,4 +1,6 @@
 package io.gokafka.broker.feature.management;
+import java.util.stream.Stream;
+import io.gokafka.broker.security.access.Changes;
 
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
@@ -21,9 +23,7 @@ import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.contract.QueueUsage;
-import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.management.console.Backend;
-import io.gokafka.broker.feature.management.console.ClusterRequests;
 import io.gokafka.broker.feature.management.console.SchemaCache;
 import io.gokafka.broker.feature.management.console.Site;
 import io.gokafka.broker.feature.management.incident.IncidentWatch;
@@ -66,7 +66,12 @@ public final class ManagementFeature implements BrokerFeature {
                 AlterLogLevels.class,
                 (r, who) -> r.levels().isEmpty()
                         ? who.needs(Right.cluster(Operation.DESCRIBE_CONFIGS)).ask(r)
-                        : who.change(Right.cluster(Operation.ALTER_CONFIGS), r));
+                        : who.changes(Right.cluster(Operation.ALTER_CONFIGS), auditLines(r)).ask(r));
+    }
+
+    private static Stream<String> auditLines(AlterLogLevels request) {
+        return request.levels().entrySet().stream()
+                .map(each -> Changes.trial(request.validateOnly()) + Changes.setting(each.getKey(), Optional.of(each.getValue())));
     }
 
     /** Figures and incidents are about the brokers of this cluster. */
@@ -155,7 +160,7 @@ public final class ManagementFeature implements BrokerFeature {
                     usage,
                     security,
                     kernel.reports()::electionsWon,
-                    context.find(SchemaUsage.class),
+                    context.metrics(),
                     new IncidentMetrics(
                             incidents, pauses, groups, kernel.directory().otherClusters()));
             SchemaCache schemas =
@@ -170,8 +175,7 @@ public final class ManagementFeature implements BrokerFeature {
                 ClientConcerns concerns,
                 SchemaCache schemas) {
             BrokerSecurity security = kernel.security();
-            Requests cluster = new ClusterRequests(
-                    kernel.self(), meters.watch(kernel.router()), kernel.directory(), kernel.peers());
+            Requests cluster = kernel.caller().wholeCluster(meters.watch(kernel.router()));
             return new Backend(
                     kernel.self(),
                     new ThrottledRequests(security.guard(cluster, topics), security.quotas()),

@@ -13,7 +13,7 @@ import io.gokafka.broker.feature.contract.RegistryContent;
 import io.gokafka.broker.feature.schema.decision.Queries;
 import io.gokafka.broker.security.access.Asker;
 import io.gokafka.broker.text.Printable;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.PortableState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Exports the registry in pages, as far as a reader has the rights. Safe for use by several threads; blocks. */
-record RegistryExport(ClusterCalls cluster, RegistryLeader leader) {
+record RegistryExport(ClusterCaller cluster, RegistryLeader leader) {
     /** See {@link PortableState#export}. */
     byte[] export(String part, RequestContext reader) throws InterruptedException {
         Asker who = cluster.asker(reader, ExportState.class);

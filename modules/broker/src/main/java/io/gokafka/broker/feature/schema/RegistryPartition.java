@@ -7,7 +7,6 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.api.storage.ReplicaStore;
-import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.InternalTopic;
@@ -46,7 +45,7 @@ final class RegistryPartition implements HostedPartition, Registry {
     private final SchemasState state;
     private final StateMachine<SchemasState> machine;
     private final PartitionReader reader;
-    private volatile SchemaUsage.Figures figures = new SchemaUsage.Figures(0, 0, 0, 0);
+    private volatile SchemasState.Figures figures = new SchemasState.Figures(0, 0, 0, 0);
 
     private RegistryPartition(TopicPartition name, Replica replica, Supplier<FeatureLevel> level) {
         this.state = new SchemasState(level);
@@ -90,7 +89,7 @@ final class RegistryPartition implements HostedPartition, Registry {
         return state.published(key);
     }
 
-    SchemaUsage.Figures figures() {
+    SchemasState.Figures figures() {
         return figures;
     }
 

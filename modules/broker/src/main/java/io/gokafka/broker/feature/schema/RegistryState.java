@@ -14,7 +14,7 @@ import io.gokafka.broker.feature.schema.state.SchemaRecord;
 import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.ImportReport;
 import io.gokafka.broker.transfer.ImportTerms;
 import io.gokafka.broker.transfer.PortableState;
@@ -28,7 +28,7 @@ import java.util.function.Function;
 final class RegistryState implements PortableState<RegistryContent> {
     private static final int MAX_REMEMBERED = 200_000;
 
-    private final ClusterCalls cluster;
+    private final ClusterCaller cluster;
     private final RegistryLeader leader;
     private final Registrar registrar;
     private final RegistryExport export;
@@ -36,7 +36,7 @@ final class RegistryState implements PortableState<RegistryContent> {
     /** The other registries' versions that the leader has found equal, although the texts differ. An id's meaning never changes. */
     private final Set<String> equal = ConcurrentHashMap.newKeySet();
 
-    RegistryState(ClusterCalls cluster, RegistryLeader leader, Registrar registrar) {
+    RegistryState(ClusterCaller cluster, RegistryLeader leader, Registrar registrar) {
         this.cluster = cluster;
         this.leader = leader;
         this.registrar = registrar;

@@ -15,7 +15,6 @@ import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.HttpPort;
 import io.gokafka.broker.feature.contract.RegistryContent;
 import io.gokafka.broker.feature.contract.SchemaDirectory;
-import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.schema.decision.Capacity;
 import io.gokafka.broker.feature.schema.rest.RegistryHandler;
 import io.gokafka.broker.feature.schema.rest.RestFormats;
@@ -27,7 +26,7 @@ import io.gokafka.broker.http.KnownHosts;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.FeatureState;
 import java.time.InstantSource;
 import java.util.List;
@@ -93,9 +92,9 @@ public final class SchemaFeature implements BrokerFeature {
                     FeatureLevel.SCHEMAS,
                     RegistryPartition.opener(kernel.metadata())));
             new SchemaHandlers(context.requests(), leader, registrar, known).addAll();
-            context.states().add(new RegistryState(new ClusterCalls(kernel), leader, registrar));
+            context.states().add(new RegistryState(kernel.caller(), leader, registrar));
             context.provide(SchemaDirectory.class, known);
-            context.provide(SchemaUsage.class, new Usage(kernel.hosted(), capacity.maxBytes()));
+            context.addMetrics((out, _) -> SchemaMetrics.writeTo(kernel.hosted(), capacity.maxBytes(), out));
         }
 
         @Override
@@ -121,12 +120,6 @@ public final class SchemaFeature implements BrokerFeature {
         }
     }
 
-    private record Usage(HostedPartitions hosted, long maxBytes) implements SchemaUsage {
-        @Override
-        public Optional<SchemaUsage.Figures> figures() {
-            return RegistryPartition.in(hosted).map(RegistryPartition::figures);
-        }
-    }
 
     /** The term counts them: an unclean election adds 2^16, and a recovery of the cluster adds 2^20. */
     private static int uncleanElections(HostedPartitions hosted) {

@@ -46,11 +46,11 @@ final class SchemaRules {
                 ListSchemaVersions.class,
                 (r, who) -> who.needs(Right.subject(Operation.DESCRIBE, r.subject()))
                         .ask(r));
-        rules.add(DeleteSubject.class, (r, who) -> who.change(Right.subject(Operation.DELETE, r.subject()), r));
-        rules.add(DeleteSchemaVersion.class, (r, who) -> who.change(Right.subject(Operation.DELETE, r.subject()), r));
+        rules.add(DeleteSubject.class, (r, who) -> who.change(Right.subject(Operation.DELETE, r.subject()), r, SchemaAudit.of(r)));
+        rules.add(DeleteSchemaVersion.class, (r, who) -> who.change(Right.subject(Operation.DELETE, r.subject()), r, SchemaAudit.of(r)));
         rules.add(DescribeSchemaSettings.class, SchemaRules::describe);
-        rules.add(AlterSchemaConfig.class, (r, who) -> who.change(onScope(Operation.ALTER_CONFIGS, r.subject()), r));
-        rules.add(AlterSchemaMode.class, (r, who) -> who.change(onScope(Operation.ALTER_CONFIGS, r.subject()), r));
+        rules.add(AlterSchemaConfig.class, (r, who) -> who.change(onScope(Operation.ALTER_CONFIGS, r.subject()), r, SchemaAudit.of(r)));
+        rules.add(AlterSchemaMode.class, (r, who) -> who.change(onScope(Operation.ALTER_CONFIGS, r.subject()), r, SchemaAudit.of(r)));
     }
 
     private static Right onScope(Operation operation, String subject) {
@@ -79,12 +79,12 @@ final class SchemaRules {
             who.needs(Right.cluster(Operation.ALTER_CONFIGS));
         }
         if (!who.isAudited() || request.id() != 0 || request.version() != 0) {
-            return who.change(right, request);
+            return who.change(right, request, SchemaAudit.of(request));
         }
         return who.ask(new FindSchemaVersion(request.subject(), request.schema(), request.normalize(), false))
                 .thenApply(found -> new RegisterSchema.Result(found.version(), found.schema(), false))
                 .exceptionallyCompose(failure ->
-                        hasNoLeader(failure) ? CompletableFuture.failedFuture(failure) : who.change(right, request));
+                        hasNoLeader(failure) ? CompletableFuture.failedFuture(failure) : who.change(right, request, SchemaAudit.of(request)));
     }
 
     /** The look-up has waited for a leader already. A second wait would outlast the client's timeout. */

@@ -156,7 +156,7 @@ final class DeadLetters {
     private long largestCopy(DeadLetterTarget target) throws InterruptedException {
         DescribeConfig settings = new DescribeConfig(
                 new DescribeConfig.Resource.Topic(target.topic().name()));
-        return services.calls().ask(services.kernel().self(), settings, TIMEOUT).entries().stream()
+        return services.kernel().caller().ask(services.kernel().self(), settings, TIMEOUT).entries().stream()
                 .filter(setting -> setting.name().equals("max.message.bytes"))
                 .mapToLong(setting -> Long.parseLong(setting.value().orElseThrow()))
                 .reduce(memory.limit(), Math::min);
@@ -172,7 +172,7 @@ final class DeadLetters {
                         new RequestException(ErrorCode.NO_LEADER, topic.name() + "-" + partition + " has no leader"));
         Produce request =
                 new Produce(topic.name(), Optional.of(topic.id()), partition, Acks.ALL, letters.build(), TIMEOUT);
-        var _ = services.calls().ask(leader, request, TIMEOUT.plusSeconds(1));
+        var _ = services.kernel().caller().ask(leader, request, TIMEOUT.plusSeconds(1));
         return letters.included();
     }
 

@@ -283,7 +283,7 @@ final class FetchAttempt {
         }
         boolean isProven;
         try {
-            var _ = services.calls().await(part.barrier, Duration.ofNanos(deadline - System.nanoTime()));
+            var _ = services.kernel().caller().await(part.barrier, Duration.ofNanos(deadline - System.nanoTime()));
             isProven = part.queue.isOpen();
         } catch (RequestException e) {
             isProven = false;

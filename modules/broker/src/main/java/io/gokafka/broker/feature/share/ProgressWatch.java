@@ -53,7 +53,7 @@ final class ProgressWatch {
             return;
         }
         try {
-            Map<String, List<String>> topics = services.calls().await(groups.sharedTopics(), TIMEOUT);
+            Map<String, List<String>> topics = services.kernel().caller().await(groups.sharedTopics(), TIMEOUT);
             watched.keySet().retainAll(topics.keySet());
             for (Map.Entry<String, List<String>> group : topics.entrySet()) {
                 startIfDue(group.getKey(), group.getValue());
@@ -92,7 +92,7 @@ final class ProgressWatch {
                 .toList();
         List<TopicPartition> stalled = progress.look(states, meter.figures(unchanged), services.now(config));
         if (!stalled.isEmpty()) {
-            services.calls().await(groups.reportStalled(group, stalled), TIMEOUT);
+            services.kernel().caller().await(groups.reportStalled(group, stalled), TIMEOUT);
         }
     }
 

@@ -121,7 +121,7 @@ final class QueueMeter {
                         state.key(), state.epoch(), state.startOffset(), deadPending(state) > 0))
                 .toList();
         try {
-            List<Measure> measures = services.calls()
+            List<Measure> measures = services.kernel().caller()
                     .ask(leader, new MeasureQueues(wanted), TIMEOUT)
                     .measures();
             for (int i = 0; i < Math.min(measures.size(), states.size()); i++) {

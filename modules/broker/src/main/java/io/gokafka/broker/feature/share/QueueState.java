@@ -19,7 +19,7 @@ import io.gokafka.broker.feature.contract.QueuePositions;
 import io.gokafka.broker.feature.contract.QueuePositions.Position;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.security.access.Asker;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.ImportGate;
 import io.gokafka.broker.transfer.ImportReport;
@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * there to the coordinator of the group's state, which decides each position again.
  */
 record QueueState(
-        ClusterCalls cluster,
+        ClusterCaller cluster,
         ShareServices services,
         ShareGroups groups,
         CoordinatorRuntime<ShareCoordinator> coordinators,
@@ -175,7 +175,7 @@ record QueueState(
             byte[] data = write(new ByteWriter().number(FOR_STATE), positions);
             ImportState onward =
                     new ImportState(kind(), group, data, request.topicIds(), request.term(), request.round());
-            var _ = ClusterCalls.committed(groups.whileEmpty(
+            var _ = cluster.committed(groups.whileEmpty(
                     group,
                     true,
                     () -> services.inBackground(() -> services.calls().askState(group, onward))));
@@ -185,7 +185,7 @@ record QueueState(
         positions.forEach((partition, position) -> wanted.put(
                 ShareServices.key(group, services.topic(partition.topic()), partition.partition()),
                 Optional.of(position).filter(_ -> !position.equals(DELETED))));
-        var _ = ClusterCalls.committed(coordinators.require(group).importPositions(wanted, admit));
+        var _ = cluster.committed(coordinators.require(group).importPositions(wanted, admit));
     }
 
     private static byte[] write(ByteWriter out, Map<TopicPartition, Position> positions) {

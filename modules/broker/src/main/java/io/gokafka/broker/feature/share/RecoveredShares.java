@@ -25,7 +25,7 @@ final class RecoveredShares {
     private RecoveredShares() {}
 
     /** Asks nobody for a partition that was never recovered. Blocks. */
-    static void rewind(ShareState.Key key, HostedPartition hosted, BrokerCalls calls) throws InterruptedException {
+    static void rewind(ShareState.Key key, HostedPartition hosted, ShareCoordinators calls) throws InterruptedException {
         List<DescribeLeaders.Recovery> recoveries = recoveries(hosted.replica().log());
         if (recoveries.isEmpty()) {
             return;

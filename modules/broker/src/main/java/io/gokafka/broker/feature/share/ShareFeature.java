@@ -25,7 +25,7 @@ import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.FeatureState;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +76,7 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
         CoordinatorRuntime<ShareCoordinator> coordinators = coordinators(kernel);
         context.addInternalTopic(new InternalTopic(
                 ShareCoordinator.TOPIC, "share groups", partitions, FeatureLevel.QUEUES, coordinators::open));
-        ShareServices services = new ShareServices(kernel, settings, clock, new BrokerCalls(kernel, coordinators));
+        ShareServices services = new ShareServices(kernel, settings, clock, new ShareCoordinators(kernel, coordinators));
         ShareSessions sessions = new ShareSessions(settings.maxSessions(), services::configOf);
         ShareQueues queues = new ShareQueues(services);
         QueueMeter meter = new QueueMeter(services, queues);
@@ -110,11 +110,12 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
                 Worker.of("share-topics", ShareUpkeep.INTERVAL, new QueueTopics(services, meter, coordinators)::look));
         context.states()
                 .add(new QueueState(
-                        new ClusterCalls(kernel),
+                        kernel.caller(),
                         services,
                         groups,
                         coordinators,
                         context.states().gate()));
+        context.addMetrics(QueueMetrics::writeTo);
         context.provide(QueueUsage.class, upkeep);
     }
 

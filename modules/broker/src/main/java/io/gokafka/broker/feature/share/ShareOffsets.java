@@ -81,7 +81,7 @@ final class ShareOffsets {
 
     private boolean exists(String group) throws InterruptedException {
         try {
-            services.calls().await(groups.require(group), PATIENCE);
+            services.kernel().caller().await(groups.require(group), PATIENCE);
             return true;
         } catch (RequestException e) {
             if (e.code() == ErrorCode.UNKNOWN_GROUP) {

@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.share;
+import java.util.TreeMap;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AlterShareOffsets;
@@ -68,7 +69,7 @@ final class ShareRules {
     }
 
     private static CompletableFuture<AlterShareOffsets.Result> alter(AlterShareOffsets request, Asker who) {
-        who.changes(Right.group(Operation.READ, request.group()), Changes.of(request));
+        who.changes(Right.group(Operation.READ, request.group()), new TreeMap<>(request.offsets()).entrySet().stream().map(each -> Changes.partition(each.getKey()) + "=" + each.getValue()));
         Map<TopicPartition, Failure> refused =
                 who.check(Operation.READ, request.offsets().keySet());
         Map<TopicPartition, Long> allowed = new HashMap<>(request.offsets());
@@ -78,7 +79,7 @@ final class ShareRules {
     }
 
     private static CompletableFuture<DeleteShareOffsets.Result> delete(DeleteShareOffsets request, Asker who) {
-        who.changes(Right.group(Operation.DELETE, request.group()), Changes.of(request));
+        who.changes(Right.group(Operation.DELETE, request.group()), request.topics().stream().map(topic -> "topic '" + Changes.cut(topic, 255) + "'"));
         Map<String, Failure> refused = new HashMap<>();
         who.check(
                         Operation.READ,

@@ -37,11 +37,11 @@ final class ShareServices {
     private final KernelServices kernel;
     private final ShareSettings settings;
     private final CoordinatorClock clock;
-    private final BrokerCalls calls;
+    private final ShareCoordinators calls;
     private final MemoryBudget reads = MemoryAccount.HEAP.pooled("share-fetches", MemoryAccount.HEAP.partOfHeap(16));
     private volatile int maxRanges = MOST_RANGES;
 
-    ShareServices(KernelServices kernel, ShareSettings settings, CoordinatorClock clock, BrokerCalls calls) {
+    ShareServices(KernelServices kernel, ShareSettings settings, CoordinatorClock clock, ShareCoordinators calls) {
         this.kernel = kernel;
         this.settings = settings;
         this.clock = clock;
@@ -60,7 +60,7 @@ final class ShareServices {
         return clock;
     }
 
-    BrokerCalls calls() {
+    ShareCoordinators calls() {
         return calls;
     }
 

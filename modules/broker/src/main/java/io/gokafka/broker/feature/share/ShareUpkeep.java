@@ -51,7 +51,7 @@ final class ShareUpkeep implements QueueUsage {
         List<ShareState> states = new ArrayList<>();
         for (ShareCoordinator coordinator : coordinators.leading()) {
             try {
-                states.addAll(services.calls().await(peek.apply(coordinator), TIMEOUT));
+                states.addAll(services.kernel().caller().await(peek.apply(coordinator), TIMEOUT));
             } catch (RequestException e) {
                 LOG.log(Level.DEBUG, "the states of some share groups cannot be read: {0}", e.getMessage());
             }
@@ -72,7 +72,7 @@ final class ShareUpkeep implements QueueUsage {
         }
         for (ShareCoordinator coordinator : coordinators.leading()) {
             try {
-                var _ = services.calls().await(coordinator.forgetDeletedTopics(), TIMEOUT);
+                var _ = services.kernel().caller().await(coordinator.forgetDeletedTopics(), TIMEOUT);
                 if (orphansAreDue) {
                     forgetDeletedGroups(coordinator);
                 }
@@ -84,9 +84,9 @@ final class ShareUpkeep implements QueueUsage {
 
     private void forgetDeletedGroups(ShareCoordinator coordinator) throws InterruptedException {
         for (Map.Entry<String, Long> group :
-                services.calls().await(coordinator.versions(), TIMEOUT).entrySet()) {
+                services.kernel().caller().await(coordinator.versions(), TIMEOUT).entrySet()) {
             if (!services.calls().groupExists(group.getKey())) {
-                var _ = services.calls().await(coordinator.deleteIfUnused(group.getKey(), group.getValue()), TIMEOUT);
+                var _ = services.kernel().caller().await(coordinator.deleteIfUnused(group.getKey(), group.getValue()), TIMEOUT);
             }
         }
     }

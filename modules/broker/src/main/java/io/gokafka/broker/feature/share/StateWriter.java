@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.share;
+import io.gokafka.broker.request.ClusterCaller;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
@@ -173,7 +174,7 @@ final class StateWriter {
             }
         }
         try {
-            Thread.sleep(BrokerCalls.PAUSE);
+            Thread.sleep(ClusterCaller.RETRY_PAUSE);
         } catch (InterruptedException _) {
             // Nobody interrupts a sender. The writes go on without the pause.
         }

@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.transaction;
+import io.gokafka.broker.security.access.Changes;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeTransaction;
@@ -31,8 +32,12 @@ final class TransactionRules {
         rules.add(ListTransactions.class, TransactionRules::list);
         rules.add(
                 WriteMarkers.class,
-                (r, who) -> who.change(
-                        who.either(Right.cluster(Operation.CLUSTER_ACTION), Right.cluster(Operation.ALTER)), r));
+                (r, who) -> who.changes(
+                        who.either(Right.cluster(Operation.CLUSTER_ACTION), Right.cluster(Operation.ALTER)), r.markers().stream().map(TransactionRules::auditLine)).ask(r));
+    }
+
+    private static String auditLine(WriteMarkers.Marker marker) {
+        return (marker.commits() ? "commit" : "abort") + " the transaction of producer " + marker.producer().id() + ", epoch " + marker.producer().epoch() + ", in " + Changes.partition(marker.partition());
     }
 
     private static Asker writes(Asker who, String transactionalId) {

@@ -64,9 +64,13 @@ public record Asker(RequestContext client, String kind, Authorizer authorizer, R
         return this;
     }
 
-    /** Needs a right for a change, writes the change down, and passes it on. */
-    public <R extends Response> CompletableFuture<R> change(Right right, Request<R> request) {
+    <R extends Response> CompletableFuture<R> change(Right right, Request<R> request) {
         return changes(right, Changes.of(request)).ask(request);
+    }
+
+    /** Needs a right for a change, writes a line into the audit log, and passes the change on. */
+    public <R extends Response> CompletableFuture<R> change(Right right, Request<R> request, String line) {
+        return changes(right, Stream.of(line)).ask(request);
     }
 
     /** Needs a right for a change, and writes each part down. A refusal takes only the first part. */
@@ -96,13 +100,13 @@ public record Asker(RequestContext client, String kind, Authorizer authorizer, R
     }
 
     /** What a client without a login left among the users and rules would stay when security becomes required. */
-    public <R extends Response> CompletableFuture<R> changeSecurity(Request<R> request) {
+    public <R extends Response> CompletableFuture<R> changeSecurity(Request<R> request, Stream<String> lines) {
         Right right = Right.cluster(Operation.ALTER);
         if (authorizer.mode() != SecurityMode.OFF && authorizer.isUnchecked(client)) {
             throw refusal(
                     right, "only an administrator who has logged in may change users and rules: add --command-config");
         }
-        return change(right, request);
+        return changes(right, lines).ask(request);
     }
 
     /** No rule allows this. */

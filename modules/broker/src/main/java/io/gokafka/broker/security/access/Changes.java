@@ -130,17 +130,14 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * What a request is to change, in words for the audit log. The switch has no default, so a new kind of request does not compile until it
- * stands here. Pure.
- */
+/** What the kernel's requests change, in words for the audit log, and the parts from which features make their own texts. Pure. */
 public final class Changes {
     /** No name or value of more characters can be stored. */
-    static final int LONGEST_TEXT = 65_535;
+    public static final int LONGEST_TEXT = 65_535;
 
     private Changes() {}
 
-    /** One text for each line of the audit log; none when the request is no change. The texts are made as they are taken. */
+    /** One text for each line of the audit log, made as it is taken. Throws {@link IllegalArgumentException} for a request that is no change of the kernel. */
     public static Stream<String> of(Request<?> request) {
         return switch (request) {
             case CreateTopic r ->
@@ -159,13 +156,9 @@ public final class Changes {
                                 ? ", all records"
                                 : " before offset " + r.offset()));
             case AlterTopicConfig r -> settings(r.changes(), r.replace(), r.validateOnly());
-            case AlterGroupConfig r -> settings(r.changes(), r.replace(), r.validateOnly());
             case AlterBrokerConfig r ->
                 settings(r.changes(), r.replace(), r.validateOnly())
                         .map(r.broker().map(id -> "broker " + id + ": ").orElse("all brokers: ")::concat);
-            case AlterLogLevels r ->
-                r.levels().entrySet().stream()
-                        .map(each -> trial(r.validateOnly()) + setting(each.getKey(), Optional.of(each.getValue())));
             case AlterQuotas r ->
                 Stream.of(trial(r.validateOnly()) + r.entity() + ": set " + r.set() + ", remove " + r.remove());
             case AlterThrottle r ->
@@ -196,119 +189,10 @@ public final class Changes {
                 Stream.of(trial(r.validateOnly()) + "raise the feature level to "
                         + (r.level().isPresent() ? r.level().getAsInt() : "the highest level"));
             case RemoveBroker r -> Stream.of((r.cancel() ? "keep " : "remove ") + r.id());
-            case AlterBalance r -> Stream.of(r.pause() ? "pause" : "start");
-            case DrainBroker r -> Stream.of((r.cancel() ? "end the drain of " : "drain ") + r.id());
-            case PinPartitions r ->
-                Stream.of((r.unpin() ? "unpin " : "pin ")
-                        + cut(r.topic(), 255)
-                        + (r.partitions().isEmpty()
-                                ? ""
-                                : ", partitions " + cut(r.partitions().toString(), LONGEST_TEXT)));
-            case CheckLink r -> Stream.of(LinkChanges.of(r));
-            case CreateLink r -> Stream.of(LinkChanges.of(r));
-            case AlterLink r -> Stream.of(LinkChanges.of(r));
-            case ResumeLink r -> Stream.of(LinkChanges.of(r));
-            case PromoteTopics r -> Stream.of(LinkChanges.of(r));
-            case PauseLink r -> Stream.of(LinkChanges.link(r.name()));
-            case DeleteLink r -> Stream.of(LinkChanges.link(r.name()) + (r.deleteCopies() ? " with its copies" : ""));
-            case RegisterSchema r -> Stream.of(SchemaChanges.of(r));
-            case DeleteSubject r -> Stream.of(SchemaChanges.of(r));
-            case DeleteSchemaVersion r -> Stream.of(SchemaChanges.of(r));
-            case AlterSchemaConfig r -> Stream.of(SchemaChanges.of(r));
-            case AlterSchemaMode r -> Stream.of(SchemaChanges.of(r));
             case JoinCluster r ->
                 Stream.of("broker " + r.id() + " at " + new TreeMap<>(r.endpoints())
                         + r.rack().map(" in rack "::concat).orElse(""));
-            case WriteMarkers r ->
-                r.markers().stream()
-                        .map(marker -> (marker.commits() ? "commit" : "abort") + " the transaction of producer "
-                                + marker.producer().id() + ", epoch "
-                                + marker.producer().epoch() + ", in " + partition(marker.partition()));
-            case DeleteGroup _ -> Stream.of("");
-            case DeleteOffsets r -> r.partitions().stream().map(Changes::partition);
-            case AlterShareOffsets r ->
-                new TreeMap<>(r.offsets())
-                        .entrySet().stream().map(each -> partition(each.getKey()) + "=" + each.getValue());
-            case DeleteShareOffsets r -> r.topics().stream().map(topic -> "topic '" + cut(topic, 255) + "'");
-            case LeaveGroup r -> r.members().stream().map(Changes::member);
-            // A member commits what it has read. An operator's reset has no member and no transaction.
-            case CommitOffsets r -> r.member().isPresent() || r.transaction().isPresent() ? Stream.empty() : offsets(r);
-
-            // The daily work of producers, consumers and brokers.
-            case Produce _,
-                    InitProducer _,
-                    CopyOffsets _,
-                    ImportState _,
-                    SyncLinkSchemas _,
-                    ShareFetch _,
-                    ShareAcknowledge _,
-                    CloseShareSession _,
-                    OpenShareState _,
-                    WriteShareStates _,
-                    ResetShareStates _,
-                    JoinTransaction _,
-                    EndTransaction _,
-                    JoinGroup _,
-                    SyncGroup _,
-                    ClassicHeartbeat _,
-                    GroupHeartbeat _,
-                    ShareGroupHeartbeat _,
-                    AskForSourceSettings _,
-                    ShareSourceSettings _,
-                    ReportLeaders _ -> Stream.empty();
-
-            // Questions about schemas.
-            case CheckSchema _,
-                    DescribeSchema _,
-                    DescribeSchemaSettings _,
-                    DescribeSchemaVersion _,
-                    FindSchemaVersion _,
-                    ListSchemas _,
-                    ListSchemaVersions _,
-                    ListSubjects _ -> Stream.empty();
-            // Questions. TopicRules writes a topic down that its first use creates.
-            case CheckAccess _,
-                    DescribeAcls _,
-                    DescribeBalance _,
-                    DescribeBroker _,
-                    ContactBroker _,
-                    DescribeConfig _,
-                    DescribeFounding _,
-                    DescribeGroup _,
-                    DescribeCopies _,
-                    DescribeLinks _,
-                    DescribeLogs _,
-                    VerifyCopy _,
-                    VerifyLink _,
-                    ExportState _,
-                    DescribeShareOffsets _,
-                    DescribeQueues _,
-                    ListShareStates _,
-                    CheckShareGroup _,
-                    MeasureQueues _,
-                    ReportStalledPartitions _,
-                    DescribeProducers _,
-                    DescribeQuotas _,
-                    DescribeReplicas _,
-                    DescribeLeaders _,
-                    DescribeStatus _,
-                    DescribeThrottles _,
-                    DescribeBrokerConfig _,
-                    DescribeNewTopicConfig _,
-                    DescribeTransaction _,
-                    DescribeUsage _,
-                    DescribeUsers _,
-                    EndOfTerm _,
-                    Fetch _,
-                    FetchOffsets _,
-                    FindCoordinator _,
-                    FindTransactionCoordinator _,
-                    ListConfiguredGroups _,
-                    ListGroups _,
-                    ListOffsets _,
-                    ListReassignments _,
-                    ListTransactions _,
-                    Metadata _ -> Stream.empty();
+            default -> throw new IllegalArgumentException(request.getClass().getSimpleName() + " has no text here");
         };
     }
 
@@ -324,7 +208,7 @@ public final class Changes {
     }
 
     /** Each setting has a line of its own, so that a value cannot pose as another setting. */
-    private static Stream<String> settings(
+    public static Stream<String> settings(
             List<AlterTopicConfig.Change> changes, boolean replace, boolean validateOnly) {
         return Stream.concat(
                         replace ? Stream.of("delete all settings") : Stream.empty(),
@@ -334,7 +218,8 @@ public final class Changes {
                 .map(trial(validateOnly)::concat);
     }
 
-    private static String setting(String name, Optional<String> value) {
+    /** A setting with its value. */
+    public static String setting(String name, Optional<String> value) {
         return cut(name, LONGEST_TEXT)
                 + value.map(text -> "=" + cut(text, LONGEST_TEXT)).orElse("");
     }
@@ -359,29 +244,13 @@ public final class Changes {
                 + (set.isEmpty() ? "" : ", set " + set) + (removed.isEmpty() ? "" : ", remove " + removed);
     }
 
-    private static String member(LeaveGroup.Member member) {
-        return "remove member '" + member.id() + "'"
-                + member.instanceId().map(id -> ", instance '" + id + "'").orElse("")
-                + (member.reason().isEmpty() ? "" : ": " + member.reason());
-    }
-
-    /** One line for each topic. */
-    private static Stream<String> offsets(CommitOffsets request) {
-        Map<String, StringJoiner> byTopic = new LinkedHashMap<>();
-        new TreeMap<>(request.offsets())
-                .forEach((partition, offset) -> byTopic.computeIfAbsent(
-                                partition.topic(),
-                                topic -> new StringJoiner(", ", "offsets of topic '" + topic + "': ", ""))
-                        .add(partition.partition() + "=" + offset.offset()));
-        return byTopic.values().stream().map(StringJoiner::toString);
-    }
-
     /** A request names a topic once for many partitions. No topic has a longer name. */
-    private static String partition(TopicPartition partition) {
+    public static String partition(TopicPartition partition) {
         return cut(partition.topic(), 255) + "-" + partition.partition();
     }
 
-    static String cut(String text, int most) {
+    /** The beginning of a text that a client has chosen. */
+    public static String cut(String text, int most) {
         return text.length() <= most ? text : text.substring(0, most) + "...";
     }
 
@@ -402,7 +271,8 @@ public final class Changes {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    private static String trial(boolean validateOnly) {
+    /** Begins the text of a request that may only validate. */
+    public static String trial(boolean validateOnly) {
         return validateOnly ? "validate only: " : "";
     }
 }

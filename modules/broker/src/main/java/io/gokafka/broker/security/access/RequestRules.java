@@ -111,7 +111,7 @@ record RequestRules(TopicRules topics, FeatureRules features) {
             case AlterBrokerConfig r -> who.change(cluster(ALTER_CONFIGS), r);
             case AlterThrottle r -> who.change(cluster(ALTER_CONFIGS), r);
             case AlterAcls r -> alter(r, who);
-            case AlterUser r -> who.changeSecurity(r);
+            case AlterUser r -> who.changeSecurity(r, Changes.of(r));
             case JoinCluster r -> who.mustBeBroker().change(cluster(CLUSTER_ACTION), r);
             case DescribeFounding _, ContactBroker _, DescribeLeaders _ ->
                 who.mustBeBroker().ask(request);
@@ -138,7 +138,7 @@ record RequestRules(TopicRules topics, FeatureRules features) {
 
     /** A filter does not say which rules it removes, so these are written down afterwards. */
     private static CompletableFuture<AlterAcls.Result> alter(AlterAcls request, Asker who) {
-        CompletableFuture<AlterAcls.Result> answer = who.changeSecurity(request);
+        CompletableFuture<AlterAcls.Result> answer = who.changeSecurity(request, Changes.of(request));
         var _ = answer.thenAccept(result ->
                 who.record(cluster(ALTER), result.removed().stream().map(acl -> "removed: " + acl), ChangeKind.ADMIN));
         return answer;

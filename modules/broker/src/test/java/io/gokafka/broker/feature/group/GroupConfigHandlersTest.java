@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 final class GroupConfigHandlersTest {
     private static final String SESSION = "consumer.session.timeout.ms";
 
-    private final BrokerWorld world = new BrokerWorld();
+    private final BrokerWorld world = GroupWorld.create();
 
     @AfterEach
     void close() {

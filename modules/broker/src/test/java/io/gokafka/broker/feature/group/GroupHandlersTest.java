@@ -30,7 +30,7 @@ final class GroupHandlersTest {
 
     private static final BrokerId OTHER = new BrokerId("other");
 
-    private final BrokerWorld world = new BrokerWorld();
+    private final BrokerWorld world = GroupWorld.create();
 
     @BeforeEach
     void aGroupHasOffsets() {

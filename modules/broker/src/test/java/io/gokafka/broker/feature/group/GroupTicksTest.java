@@ -1,4 +1,6 @@
 package io.gokafka.broker.feature.group;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -20,7 +22,9 @@ import org.junit.jupiter.api.Test;
 final class GroupTicksTest {
     private static final String GROUP = "readers";
 
-    private final BrokerWorld world = new BrokerWorld();
+    private final BrokerWorld world = GroupWorld.create();
+ private final AtomicBoolean isServing = new AtomicBoolean(true);
+ private final CoordinatorRuntime<GroupCoordinator> groups = GroupWorld.coordinators(world, isServing::get);
 
     @BeforeEach
     void aGroupHasAMember() {
@@ -51,7 +55,7 @@ final class GroupTicksTest {
 
     private int membersAfterSilence() {
         for (int i = 0; i < 3; i++) { // the first begins the sessions
-            Await.result(world.groups.tick());
+            Await.result(groups.tick());
             world.passForGroups(Duration.ofSeconds(11));
         }
         return answer(new DescribeGroup(GROUP)).members().size();
@@ -59,9 +63,9 @@ final class GroupTicksTest {
 
     @Test
     void nobodyIsMissedWhoCannotBeHeard() {
-        world.isServing.set(false);
+        isServing.set(false);
         assertEquals(1, membersAfterSilence());
-        world.isServing.set(true);
+        isServing.set(true);
         assertEquals(0, membersAfterSilence());
     }
 

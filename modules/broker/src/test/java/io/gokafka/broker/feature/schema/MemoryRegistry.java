@@ -22,7 +22,6 @@ import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.api.schema.SchemaFormats;
-import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.schema.decision.Capacity;
 import io.gokafka.broker.feature.schema.decision.Deletions;
 import io.gokafka.broker.feature.schema.decision.Queries;
@@ -97,7 +96,7 @@ final class MemoryRegistry implements Registry, Requests {
         }
         decision.records().forEach(each -> state.replay(new Record(0, 0, each.key(), each.value(), List.of())));
         if (takesSnapshots) {
-            SchemaUsage.Figures replayed = state.figures();
+            SchemasState.Figures replayed = state.figures();
             state.restore(state.image());
             if (!state.figures().equals(replayed)) {
                 throw new AssertionError("a snapshot changes " + replayed + " to " + state.figures());

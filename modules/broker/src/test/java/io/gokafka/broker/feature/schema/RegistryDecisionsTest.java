@@ -27,7 +27,6 @@ import io.gokafka.api.request.SchemaDependency;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.request.SchemaVersion;
-import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.schema.decision.Capacity;
 import java.util.List;
 import java.util.Optional;
@@ -148,7 +147,7 @@ final class RegistryDecisionsTest {
         registry.ask(new DeleteSubject(ORDERS, true));
         registry.ask(new DeleteSubject("Line", true));
         registry.purge("Part");
-        assertEquals(new SchemaUsage.Figures(0, 0, 0, 0), registry.state.figures());
+        assertEquals(new SchemasState.Figures(0, 0, 0, 0), registry.state.figures());
     }
 
     @Test

@@ -1,4 +1,8 @@
 package io.gokafka.broker.feature.share;
+import io.gokafka.broker.feature.group.GroupFeature;
+import io.gokafka.broker.feature.transaction.TransactionFeature;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import java.time.InstantSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -46,7 +50,10 @@ abstract class QueueFixture {
     static final SharedPartition PARTITION = new SharedPartition(TOPIC, 0);
     static final Duration LONG = Duration.ofSeconds(50);
 
-    final BrokerWorld world = new BrokerWorld();
+    final BrokerWorld world = new BrokerWorld(nanos -> {
+        CoordinatorClock clock = new CoordinatorClock(InstantSource.system(), nanos);
+        return List.of(new TransactionFeature(clock), new GroupFeature(clock), new ShareFeature(clock));
+    });
     final List<Worker> jobs =
             world.jobs.stream().filter(job -> job.name().startsWith("share-")).toList();
     final Member ann = new Member("ann");

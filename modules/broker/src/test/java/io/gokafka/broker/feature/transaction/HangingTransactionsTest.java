@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.transaction;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -32,7 +33,7 @@ final class HangingTransactionsTest {
     private static final Duration LONGEST = Duration.ofMinutes(15);
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
-    private final BrokerWorld world = new BrokerWorld();
+    private final BrokerWorld world = new BrokerWorld(_ -> List.of(new TransactionFeature(CoordinatorClock.system())));
     private final AtomicLong nanos = new AtomicLong();
     private Optional<Map<Long, Set<TopicPartition>>> known = Optional.of(Map.of());
     private boolean isFromBeforeRecovery;

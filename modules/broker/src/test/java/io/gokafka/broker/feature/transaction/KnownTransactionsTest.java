@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.transaction;
+import io.gokafka.broker.feature.group.GroupWorld;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -59,11 +60,11 @@ final class KnownTransactionsTest {
     private static final TopicPartition INPUT = new TopicPartition("t", 0);
     private static final BrokerId OTHER = new BrokerId("other");
 
-    private final BrokerWorld world = new BrokerWorld();
+    private final BrokerWorld world = GroupWorld.create();
     private final AtomicLong nanos = new AtomicLong();
     private final KnownTransactions known = new KnownTransactions(
             world.metadata::image, new Peers(BrokerInfo.RAFT, new Loopback(), world.metadata::image));
-    private final HangingOffsets hanging = new HangingOffsets(world.groups, known, nanos::get);
+    private final HangingOffsets hanging = new HangingOffsets(GroupWorld.coordinators(world, () -> true), known, nanos::get);
 
     private Supplier<CompletableFuture<ListTransactions.Result>> listing = () -> world.send(new ListTransactions());
     private ProducerIdentity producer = new ProducerIdentity(0, (short) 0);

@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.transaction;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,7 +49,7 @@ final class TransactionHandlersTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final TopicPartition INPUT = new TopicPartition("t", 1);
 
-    private final BrokerWorld world = new BrokerWorld();
+    private final BrokerWorld world = new BrokerWorld(_ -> List.of(new TransactionFeature(CoordinatorClock.system())));
 
     @BeforeEach
     void topics() {

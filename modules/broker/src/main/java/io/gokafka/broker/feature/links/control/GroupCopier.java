@@ -9,7 +9,7 @@ import io.gokafka.api.source.SourceGroups;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.QueuePositions;
 import io.gokafka.broker.text.Printable;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.Marks;
 import java.util.HashSet;
@@ -97,7 +97,7 @@ final class GroupCopier {
             }
             Set<String> done = ConcurrentHashMap.newKeySet();
             Set<String> places = ConcurrentHashMap.newKeySet();
-            ClusterCalls.forEach(readings.entrySet(), each -> {
+            ClusterCaller.forEach(readings.entrySet(), each -> {
                 String group = each.getKey();
                 noteMembers(group, busy.contains(group), each.getValue());
                 Reading<S> reading = each.getValue();

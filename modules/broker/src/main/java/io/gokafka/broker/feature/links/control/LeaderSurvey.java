@@ -9,7 +9,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.CopyState;
 import io.gokafka.broker.metadata.LinksImage;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -34,10 +34,10 @@ final class LeaderSurvey {
                     status -> status.state() == CopyStatus.State.PROMOTED)
             .thenComparingLong(CopyStatus::end);
 
-    private final ClusterCalls cluster;
+    private final ClusterCaller cluster;
     private final Map<ClusterImage.PartitionKey, Long> sourceEnds = new ConcurrentHashMap<>();
 
-    LeaderSurvey(ClusterCalls cluster) {
+    LeaderSurvey(ClusterCaller cluster) {
         this.cluster = cluster;
     }
 
@@ -47,7 +47,7 @@ final class LeaderSurvey {
         List<BrokerInfo> alive = cluster.kernel().directory().brokers().stream()
                 .filter(BrokerInfo::alive)
                 .toList();
-        ClusterCalls.forEach(alive, broker -> ask(broker.id(), reports));
+        ClusterCaller.forEach(alive, broker -> ask(broker.id(), reports));
         reports.replaceAll(this::withSourceEnd);
         LinksImage links = cluster.image().links();
         sourceEnds.keySet().removeIf(key -> !links.isReadOnly(key.topic()));

@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.links.control;
+import java.util.stream.Stream;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
@@ -30,7 +31,7 @@ import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.access.Asker;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.thread.Worker;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -62,39 +63,39 @@ public final class LinkControl {
         rules.add(VerifyCopy.class, (r, who) -> who.needs(alter).ask(r));
         rules.add(VerifyLink.class, (r, who) -> who.needs(alter).ask(r));
         rules.add(SyncLinkSchemas.class, (r, who) -> who.mustBeBroker().ask(r));
-        rules.add(CheckLink.class, (r, who) -> who.change(alter, r));
-        rules.add(CreateLink.class, (r, who) -> change(who, r, Optional.of(r.scope()), false));
+        rules.add(CheckLink.class, (r, who) -> who.change(alter, r, LinkAudit.of(r)));
+        rules.add(CreateLink.class, (r, who) -> change(who, r, LinkAudit.of(r), Optional.of(r.scope()), false));
         rules.add(
                 AlterLink.class,
-                (r, who) -> change(who, r, r.scope(), r.source().isPresent()));
-        rules.add(PauseLink.class, (r, who) -> who.change(alter, r));
-        rules.add(ResumeLink.class, (r, who) -> who.change(alter, r));
-        rules.add(PromoteTopics.class, (r, who) -> who.change(alter, r));
-        rules.add(DeleteLink.class, (r, who) -> who.change(alter, r));
+                (r, who) -> change(who, r, LinkAudit.of(r), r.scope(), r.source().isPresent()));
+        rules.add(PauseLink.class, (r, who) -> who.change(alter, r, LinkAudit.link(r.name())));
+        rules.add(ResumeLink.class, (r, who) -> who.change(alter, r, LinkAudit.of(r)));
+        rules.add(PromoteTopics.class, (r, who) -> who.change(alter, r, LinkAudit.of(r)));
+        rules.add(DeleteLink.class, (r, who) -> who.change(alter, r, LinkAudit.link(r.name()) + (r.deleteCopies() ? " with its copies" : "")));
         rules.add(DescribeCopies.class, (r, who) -> who.mustBeBroker().ask(r));
         rules.add(CopyOffsets.class, (r, who) -> who.mustBeBroker().ask(r));
     }
 
     /** A link that copies ACLs or quotas needs the rights that changing them needs. Another source could bring other ACLs. */
     private static <R extends Response> CompletableFuture<R> change(
-            Asker who, Request<R> request, Optional<LinkScope> scope, boolean changesSource) {
+            Asker who, Request<R> request, String line, Optional<LinkScope> scope, boolean changesSource) {
         if (scope.filter(LinkScope::copiesQuotas).isPresent()) {
             who.needs(Right.cluster(Operation.ALTER_CONFIGS));
         }
         return changesSource || scope.filter(LinkScope::copiesAcls).isPresent()
-                ? who.changeSecurity(request)
-                : who.change(Right.cluster(Operation.ALTER), request);
+                ? who.changeSecurity(request, Stream.of(line))
+                : who.change(Right.cluster(Operation.ALTER), request, line);
     }
 
     /** Makes the gates that let a link's records wait for their schemas, by the link's id. */
     public static Function<UUID, RecordGate> gates(KernelServices kernel) {
-        return link -> new SchemaGate(new ClusterCalls(kernel), link, System::nanoTime);
+        return link -> new SchemaGate(kernel.caller(), link, System::nanoTime);
     }
 
     /** Adds the handlers and the job, and provides the {@link LinksReport}. */
     public static void install(FeatureContext context, Settings settings, LinkSources sources, PartitionCopies copies) {
         KernelServices kernel = context.kernel();
-        ClusterCalls cluster = new ClusterCalls(kernel);
+        ClusterCaller cluster = kernel.caller();
         LeaderSurvey survey = new LeaderSurvey(cluster);
         StateCopier.checkKinds(context.states());
         LinkParts parts = new LinkParts(
@@ -118,6 +119,7 @@ public final class LinkControl {
         RequestRouter router = context.requests();
         LinkHandlers handlers = new LinkHandlers(cluster, job, survey);
         handlers.addTo(router);
+        context.addMetrics((out, surveyed) -> surveyed.status().ifPresent(status -> LinkMetrics.writeTo(status.links(), out)));
         context.provide(LinksReport.class, handlers::report);
         SourceRequests requests = new SourceRequests(parts, sources, copies);
         router.addBlocking(CheckLink.class, (request, _) -> requests.check(request));

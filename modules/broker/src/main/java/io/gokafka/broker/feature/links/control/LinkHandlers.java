@@ -23,7 +23,7 @@ import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /** Answers the requests about existing links, through the leader of the metadata. Safe for use by several threads. */
-record LinkHandlers(ClusterCalls cluster, LinksJob job, LeaderSurvey survey) {
+record LinkHandlers(ClusterCaller cluster, LinksJob job, LeaderSurvey survey) {
     private static final Duration SURVEY_PATIENCE = Duration.ofMillis(700);
 
     private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(3);

@@ -4,7 +4,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.Marks;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,14 +14,14 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** What one link has copied of one kind of state, in the metadata. For the metadata's leader. */
-record LinkMarks(ClusterCalls cluster, UUID link, String kind) implements Marks {
+record LinkMarks(ClusterCaller cluster, UUID link, String kind) implements Marks {
     /** Twice the number of ACLs that a cluster may have. */
     private static final int MAX_MARKS = 200_000;
 
     private static final int CHARACTERS_AT_ONCE = 100_000;
 
     /** Below feature level 13 a link remembers nothing. */
-    static Marks of(ClusterCalls cluster, UUID link, String kind) {
+    static Marks of(ClusterCaller cluster, UUID link, String kind) {
         return cluster.image().level().includes(FeatureLevel.STANDBY) ? new LinkMarks(cluster, link, kind) : Marks.NONE;
     }
 

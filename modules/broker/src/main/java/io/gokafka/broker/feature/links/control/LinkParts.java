@@ -2,7 +2,7 @@ package io.gokafka.broker.feature.links.control;
 
 import io.gokafka.api.source.Source;
 import io.gokafka.broker.metadata.LinkSource;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.PortableStates;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  * @param interval between two looks at a source's topics and state
  */
 record LinkParts(
-        ClusterCalls cluster,
+        ClusterCaller cluster,
         PortableStates states,
         LeaderSurvey survey,
         Function<LinkSource, Source> sources,

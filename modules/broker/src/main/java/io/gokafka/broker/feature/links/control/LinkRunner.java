@@ -11,7 +11,7 @@ import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.CopyState;
 import io.gokafka.broker.thread.Worker;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.Finding;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +40,7 @@ final class LinkRunner implements AutoCloseable {
 
     private final UUID id;
     private final LinkParts parts;
-    private final ClusterCalls cluster;
+    private final ClusterCaller cluster;
     private final SourceConnection source;
     private final StateCopier state;
     private final SchemaCopier schemas;

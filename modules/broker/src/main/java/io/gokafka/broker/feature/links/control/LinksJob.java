@@ -5,7 +5,7 @@ import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.LinksImage;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class LinksJob {
     private record Running(LinkRunner runner, Pace pace) {}
 
     private final LinkParts parts;
-    private final ClusterCalls cluster;
+    private final ClusterCaller cluster;
     private final Map<UUID, Running> running = new ConcurrentHashMap<>();
     private volatile Map<ClusterImage.PartitionKey, CopyStatus> lastReports = Map.of();
 

@@ -5,7 +5,7 @@ import io.gokafka.api.request.CopyOffsets;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.ImportGate;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,16 +18,16 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class OffsetGate {
     private final ImportGate gate;
-    private final Requests coordinators;
+    private final ClusterCaller cluster;
     private final ReentrantLock lock = new ReentrantLock();
 
-    OffsetGate(ImportGate gate, Requests coordinators) {
+    OffsetGate(ImportGate gate, ClusterCaller cluster) {
         this.gate = gate;
-        this.coordinators = coordinators;
+        this.cluster = cluster;
     }
 
     CopyOffsets.Result commit(CopyOffsets request) throws InterruptedException {
-        CommitOffsets.Result stored = ClusterCalls.committed(submit(request));
+        CommitOffsets.Result stored = cluster.committed(submit(request));
         for (Failure failure : stored.failures().values()) {
             throw failure.toException();
         }
@@ -39,7 +39,7 @@ final class OffsetGate {
         lock.lock();
         try {
             gate.admit(request.offsets().keySet(), request.topicIds(), request.term(), request.round());
-            return coordinators.submit(
+            return cluster.kernel().router().submit(
                     new CommitOffsets(request.group(), Optional.empty(), request.offsets()), RequestContext.LOCAL);
         } finally {
             lock.unlock();

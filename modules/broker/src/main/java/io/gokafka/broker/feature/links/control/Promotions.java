@@ -10,7 +10,7 @@ import io.gokafka.api.source.SourceLogs;
 import io.gokafka.broker.feature.links.control.PromotionRules.Wait;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.CopyState;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.Finding;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,7 +55,7 @@ final class Promotions {
     }
 
     private final LinkParts parts;
-    private final ClusterCalls cluster;
+    private final ClusterCaller cluster;
     private final SourceConnection source;
     private final LastCopy state;
     private final Map<UUID, Quiet> quiet = new HashMap<>();

@@ -12,7 +12,7 @@ import io.gokafka.broker.feature.links.source.SourceWithRegistry;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -39,7 +39,7 @@ final class SchemaGate implements RecordGate {
 
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
 
-    private final ClusterCalls cluster;
+    private final ClusterCaller cluster;
     private final UUID link;
     private final LongSupplier nanos;
     private final AtomicLong fetches = new AtomicLong();
@@ -52,7 +52,7 @@ final class SchemaGate implements RecordGate {
     private boolean hasRegistry;
     private Optional<String> revision = Optional.empty();
 
-    SchemaGate(ClusterCalls cluster, UUID link, LongSupplier nanos) {
+    SchemaGate(ClusterCaller cluster, UUID link, LongSupplier nanos) {
         this.cluster = cluster;
         this.link = link;
         this.nanos = nanos;

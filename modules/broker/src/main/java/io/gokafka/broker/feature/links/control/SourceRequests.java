@@ -18,7 +18,7 @@ import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.LinkSource;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class SourceRequests {
 
     private final LinkParts parts;
     private final KernelServices kernel;
-    private final ClusterCalls cluster;
+    private final ClusterCaller cluster;
     private final LinkSources sources;
     private final PartitionCopies copies;
     private final Semaphore slots = new Semaphore(AT_ONCE);

@@ -9,7 +9,7 @@ import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.QueuePositions;
 import io.gokafka.broker.feature.contract.RegistryContent;
 import io.gokafka.broker.transfer.AclRules;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.ImportTerms;
 import io.gokafka.broker.transfer.PortableState;
@@ -124,7 +124,7 @@ final class StateCopier {
     }
 
     /** The users who have a password at the source and none here. A source tells its users only to its administrators. */
-    static List<String> missingUsers(ClusterCalls cluster, Source source) {
+    static List<String> missingUsers(ClusterCaller cluster, Source source) {
         Set<String> here = Set.copyOf(cluster.kernel().security().users().names());
         try {
             return source.access().users().stream()

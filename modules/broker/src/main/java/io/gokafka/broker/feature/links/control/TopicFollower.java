@@ -15,7 +15,7 @@ import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
-import io.gokafka.broker.transfer.ClusterCalls;
+import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.Finding;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates the copies of a link's topics, and gives them the partitions and the settings that the source has. For the metadata's leader. */
-record TopicFollower(ClusterCalls cluster, InstantSource clock) {
+record TopicFollower(ClusterCaller cluster, InstantSource clock) {
     private static final System.Logger LOG = System.getLogger(TopicFollower.class.getName());
 
     /**
@@ -133,7 +133,7 @@ record TopicFollower(ClusterCalls cluster, InstantSource clock) {
         int factor = link.scope().replicationFactor();
         ClusterMetadata metadata = cluster.kernel().metadata();
         CreateTopic trial = new CreateTopic(topic.name(), topic.partitions(), factor, Map.of(), true);
-        int replicas = ClusterCalls.committed(metadata.createTopic(trial))
+        int replicas = cluster.committed(metadata.createTopic(trial))
                 .initialVoters()
                 .getFirst()
                 .size();
@@ -143,14 +143,14 @@ record TopicFollower(ClusterCalls cluster, InstantSource clock) {
                 factor,
                 CopiedSettings.ofNewCopy(settings, hasSchemas, replicas),
                 false);
-        var _ = ClusterCalls.committed(metadata.createCopy(request, link.id(), sourceId));
+        var _ = cluster.committed(metadata.createCopy(request, link.id(), sourceId));
         LOG.log(System.Logger.Level.INFO, "link {0} copies the topic {1}", link.name(), topic.name());
     }
 
     private void update(Copy copy, SourceTopics.Topic topic, SourceTopics.Settings settings, boolean hasSchemas)
             throws InterruptedException {
         if (topic.partitions() > copy.partitionCount()) {
-            var _ = ClusterCalls.committed(cluster.kernel().metadata().growCopy(copy.id(), topic.partitions()));
+            var _ = cluster.committed(cluster.kernel().metadata().growCopy(copy.id(), topic.partitions()));
         }
         CopiedSettings followed = CopiedSettings.of(settings, hasSchemas);
         TopicConfig.Retention usual = cluster.kernel().metadata().defaultRetention();

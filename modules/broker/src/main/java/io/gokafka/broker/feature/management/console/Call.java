@@ -1,4 +1,6 @@
 package io.gokafka.broker.feature.management.console;
+import io.gokafka.api.request.RequestException;
+import java.util.concurrent.CompletionException;
 
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
@@ -38,7 +40,7 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
 
     /** Asks the cluster, with the client's rights. */
     <R extends Response> R ask(Request<R> question) {
-        return ClusterRequests.await(backend.requests().submit(question, client));
+        return await(backend.requests().submit(question, client));
     }
 
     /** Does something that waits for each of many, side by side. The results have the same order. */
@@ -49,7 +51,7 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
                 .forEach(some -> some.stream()
                         .map(one -> CompletableFuture.supplyAsync(() -> action.apply(one), Thread::startVirtualThread))
                         .toList()
-                        .forEach(answer -> results.add(ClusterRequests.await(answer))));
+                        .forEach(answer -> results.add(await(answer))));
         return results;
     }
 
@@ -116,5 +118,13 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
                 Stream.concat(Stream.of("name"), figures.keySet().stream().sorted())
                         .toList());
         return Comparator.comparingDouble(figures.getOrDefault(chosen, _ -> 0)).reversed();
+    }
+
+    private static <R> R await(CompletableFuture<R> answer) {
+        try {
+            return answer.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RequestException refused ? refused : e;
+        }
     }
 }

@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.management.metrics;
+import io.gokafka.broker.extension.Exposition;
 
 import java.math.BigDecimal;
 import java.util.Arrays;

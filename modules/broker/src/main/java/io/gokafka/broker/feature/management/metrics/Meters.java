@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.management.metrics;
+import io.gokafka.broker.extension.Exposition;
 
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.request.DescribeUsage;

@@ -1,4 +1,7 @@
 package io.gokafka.broker.feature.management.metrics;
+import java.util.List;
+import io.gokafka.broker.extension.FeatureMetrics;
+import io.gokafka.broker.extension.Exposition;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.memory.MemoryAccount;
@@ -6,7 +9,6 @@ import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.feature.management.survey.Denials;
 import io.gokafka.broker.feature.management.survey.LocalUsage;
 import io.gokafka.broker.feature.management.survey.Survey;
@@ -33,7 +35,7 @@ public record MetricsPage(
         LocalUsage usage,
         BrokerSecurity security,
         LongSupplier elections,
-        Optional<SchemaUsage> schemas,
+        List<FeatureMetrics> features,
         IncidentMetrics incidents) {
     /** The page without the topics and groups that the client is denied. A large page takes megabytes and CPU time. */
     public HttpAnswer answer(HttpRequest request, Denials denials) {
@@ -45,20 +47,19 @@ public record MetricsPage(
         ProcessMetrics.writeTo(out);
         MemoryMetrics.writeTo(MemoryAccount.HEAP, out);
         broker(out);
-        schemas.ifPresent(usage -> SchemaMetrics.writeTo(usage, out));
         incidents.writeTo(out);
         if (survey.time() > 0) {
             cluster(survey, out);
-            survey.status().balance().ifPresent(balance -> BalanceMetrics.writeTo(balance, out));
-            LinkMetrics.writeTo(survey.status().links(), out);
             topics(survey, whole, out);
         }
-        QueueMetrics.writeTo(
+        FeatureMetrics.Surveyed surveyed = new FeatureMetrics.Surveyed(
+                survey.time(),
+                Optional.of(survey).filter(last -> last.time() > 0).map(Survey::status),
                 survey.queues().groups().values().stream()
                         .filter(group -> whole || group.coordinator().equals(self))
-                        .toList(),
-                survey.time(),
-                out);
+                        .flatMap(group -> group.partitions().stream())
+                        .toList());
+        features.forEach(feature -> feature.writeTo(out, surveyed));
         ExporterMetrics exporter = new ExporterMetrics(out);
         exporter.groups(survey.groups().values().stream()
                 .filter(group -> whole || group.coordinator().equals(self))

@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.management.metrics;
+import io.gokafka.broker.extension.Exposition;
 
 import io.gokafka.api.config.FileDescriptors;
 import java.io.File;

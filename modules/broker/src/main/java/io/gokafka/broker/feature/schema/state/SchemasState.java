@@ -7,7 +7,6 @@ import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
-import io.gokafka.broker.feature.contract.SchemaUsage;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
 import java.util.Collection;
@@ -37,6 +36,9 @@ import java.util.stream.Stream;
 public final class SchemasState implements ReplicatedState {
     /** The internal topic. It has one partition. */
     public static final String TOPIC = "__schemas";
+
+    /** What a registry holds, softly deleted subjects and versions included. {@code schemas} counts the ids. */
+    public record Figures(int subjects, int versions, int schemas, long bytes) {}
 
     private record VersionKey(String subject, int version) {}
 
@@ -102,8 +104,8 @@ public final class SchemasState implements ReplicatedState {
     }
 
     /** How much the registry holds. */
-    public SchemaUsage.Figures figures() {
-        return new SchemaUsage.Figures(subjects.size(), versionCount, ids.count(), bytes);
+    public Figures figures() {
+        return new Figures(subjects.size(), versionCount, ids.count(), bytes);
     }
 
     /** A schema as of the last {@link #publish}. For any thread; never waits. */

@@ -1,4 +1,6 @@
 package io.gokafka.broker.feature.links.copy;
+import io.gokafka.broker.feature.transaction.TransactionFeature;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
@@ -39,7 +41,7 @@ final class CopyWorld implements AutoCloseable {
 
     final InMemorySource source = new InMemorySource();
     final FakeFreeSpace freeSpace = new FakeFreeSpace();
-    final BrokerWorld broker = new BrokerWorld(new MemoryDisk().open(), freeSpace);
+    final BrokerWorld broker = new BrokerWorld(new MemoryDisk().open(), freeSpace, _ -> List.of(new TransactionFeature(CoordinatorClock.system())));
     final CopyMemory memory = new CopyMemory(1 << 20);
     private final AtomicLong millis = new AtomicLong(TestBatches.TIME);
     private final Copiers copiers = new Copiers(

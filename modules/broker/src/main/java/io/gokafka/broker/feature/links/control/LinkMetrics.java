@@ -1,4 +1,6 @@
-package io.gokafka.broker.feature.management.metrics;
+package io.gokafka.broker.feature.links.control;
+import io.gokafka.broker.extension.FeatureMetrics;
+import io.gokafka.broker.extension.Exposition;
 
 import io.gokafka.api.request.LinkSummary;
 import java.util.List;

@@ -1,31 +1,31 @@
-package io.gokafka.broker.feature.management.metrics;
+package io.gokafka.broker.extension;
 
 import io.gokafka.broker.http.HttpAnswer;
 
 /** Writes Prometheus' text format 0.0.4, or OpenMetrics 1.0. A family is begun, and then its samples are added. For one thread. */
-final class Exposition {
+public final class Exposition {
     private final StringBuilder text = new StringBuilder();
     private final boolean openMetrics;
     private String name = "";
 
-    Exposition(boolean openMetrics) {
+    public Exposition(boolean openMetrics) {
         this.openMetrics = openMetrics;
     }
 
-    Exposition gauge(String family, String help) {
+    public Exposition gauge(String family, String help) {
         return begin(family, family, "gauge", help);
     }
 
     /** The name ends with {@code _total}. */
-    Exposition counter(String family, String help) {
+    public Exposition counter(String family, String help) {
         return begin(openMetrics ? family.substring(0, family.lastIndexOf('_')) : family, family, "counter", help);
     }
 
-    Exposition untyped(String family, String help) {
+    public Exposition untyped(String family, String help) {
         return begin(family, family, openMetrics ? "unknown" : "untyped", help);
     }
 
-    Exposition histogram(String family, String help) {
+    public Exposition histogram(String family, String help) {
         return begin(family, family, "histogram", help);
     }
 
@@ -36,12 +36,12 @@ final class Exposition {
     }
 
     /** Adds a sample; {@code labels} are names and values in turn. */
-    void add(Number value, String... labels) {
+    public void add(Number value, String... labels) {
         part("", value, labels);
     }
 
     /** The same under the family's name with a suffix. */
-    void part(String suffix, Number value, String... labels) {
+    public void part(String suffix, Number value, String... labels) {
         text.append(name).append(suffix);
         for (int i = 0; i < labels.length; i += 2) {
             text.append(i == 0 ? '{' : ',').append(labels[i]).append("=\"");
@@ -61,7 +61,7 @@ final class Exposition {
         text.append('\n');
     }
 
-    HttpAnswer toAnswer() {
+    public HttpAnswer toAnswer() {
         String type = openMetrics ? "application/openmetrics-text; version=1.0.0" : "text/plain; version=0.0.4";
         return HttpAnswer.of(
                 HttpAnswer.OK,

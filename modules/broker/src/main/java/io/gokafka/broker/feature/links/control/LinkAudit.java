@@ -1,4 +1,5 @@
-package io.gokafka.broker.security.access;
+package io.gokafka.broker.feature.links.control;
+import io.gokafka.broker.security.access.Changes;
 
 import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.CheckLink;
@@ -12,8 +13,8 @@ import java.util.Locale;
 import java.util.StringJoiner;
 
 /** The requests about links, in words for the audit log. No text has a value of the source's settings. Pure. */
-final class LinkChanges {
-    private LinkChanges() {}
+final class LinkAudit {
+    private LinkAudit() {}
 
     /** A check changes nothing, but it makes the broker connect to an address of the client's choice. */
     static String of(CheckLink request) {

@@ -1,8 +1,10 @@
-package io.gokafka.broker.feature.management.metrics;
+package io.gokafka.broker.feature.share;
+import java.util.LinkedHashMap;
+import io.gokafka.broker.extension.FeatureMetrics;
+import io.gokafka.broker.extension.Exposition;
 
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.QueueSummary;
-import io.gokafka.broker.feature.management.survey.QueueSurvey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -18,14 +20,13 @@ final class QueueMetrics {
 
     private QueueMetrics() {}
 
-    /** @param now the time of the survey, in milliseconds since 1970 */
-    static void writeTo(List<QueueSurvey.Group> groups, long now, Exposition out) {
+    static void writeTo(Exposition out, FeatureMetrics.Surveyed cluster) {
         QueueMetrics metrics = new QueueMetrics();
-        groups.forEach(group -> group.partitions().stream()
-                .collect(Collectors.groupingBy(QueueFigures::topic, TreeMap::new, Collectors.toList()))
-                .forEach((topic, partitions) -> metrics.rows.add(
-                        new Row(topic, QueueSummary.of(partitions.getFirst().group(), partitions, now)))));
-        if (!groups.isEmpty()) {
+        cluster.queues().stream()
+                .collect(Collectors.groupingBy(each -> List.of(each.group(), each.topic()), LinkedHashMap::new, Collectors.toList()))
+                .forEach((names, partitions) -> metrics.rows.add(
+                        new Row(names.getLast(), QueueSummary.of(names.getFirst(), partitions, cluster.time()))));
+        if (!metrics.rows.isEmpty()) {
             metrics.write(out);
         }
     }

@@ -1,4 +1,5 @@
 package io.gokafka.broker.feature.balance;
+import io.gokafka.broker.request.ClusterCaller;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
@@ -30,10 +31,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The real cluster, through the kernel of this broker. */
-record KernelAccess(KernelServices kernel) implements ClusterAccess {
-    private static final System.Logger LOG = System.getLogger(KernelAccess.class.getName());
+record LiveCluster(KernelServices kernel) implements ClusterAccess {
+    private static final System.Logger LOG = System.getLogger(LiveCluster.class.getName());
     private static final Duration ANSWER = Duration.ofSeconds(4);
-    private static final Duration COMMIT = Duration.ofSeconds(30);
 
     @Override
     public Role role() {
@@ -78,12 +78,7 @@ record KernelAccess(KernelServices kernel) implements ClusterAccess {
     public Figures ask(List<BrokerId> brokers) throws InterruptedException {
         Map<BrokerId, DescribeLogs.Result> logs = new ConcurrentHashMap<>();
         Set<BrokerId> reached = ConcurrentHashMap.newKeySet();
-        List<Thread> asking = brokers.stream()
-                .map(broker -> Thread.startVirtualThread(() -> ask(broker, logs, reached)))
-                .toList();
-        for (Thread thread : asking) {
-            thread.join();
-        }
+        ClusterCaller.forEach(brokers, broker -> ask(broker, logs, reached));
         List<BrokerId> silent =
                 brokers.stream().filter(broker -> !logs.containsKey(broker)).toList();
         if (!silent.isEmpty()) {
@@ -95,17 +90,11 @@ record KernelAccess(KernelServices kernel) implements ClusterAccess {
     private void ask(BrokerId broker, Map<BrokerId, DescribeLogs.Result> logs, Set<BrokerId> reached) {
         try {
             reached.addAll(
-                    alive(ask(broker, new Metadata(List.of(), false, false)).brokers()));
-            logs.put(broker, ask(broker, new DescribeLogs(Optional.empty())));
+                    alive(kernel.caller().ask(broker, new Metadata(List.of(), false, false), ANSWER).brokers()));
+            logs.put(broker, kernel.caller().ask(broker, new DescribeLogs(Optional.empty()), ANSWER));
         } catch (RequestException | InterruptedException e) {
             LOG.log(System.Logger.Level.DEBUG, "{0} has not told its figures: {1}", broker, e.getMessage());
         }
-    }
-
-    private <R extends Response> R ask(BrokerId broker, Request<R> request) throws InterruptedException {
-        return broker.equals(kernel.self())
-                ? await(kernel.router().submit(request, RequestContext.LOCAL), ANSWER)
-                : kernel.peers().ask(broker, request, ANSWER);
     }
 
     @Override
@@ -115,19 +104,7 @@ record KernelAccess(KernelServices kernel) implements ClusterAccess {
 
     @Override
     public void change(Function<ClusterImage, List<ClusterRecord>> decision) throws InterruptedException {
-        var _ = await(kernel.metadata().change(decision), COMMIT);
+        kernel.caller().change(decision);
     }
 
-    private static <T> T await(CompletableFuture<T> answer, Duration atMost) throws InterruptedException {
-        try {
-            return answer.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RequestException refused
-                    ? refused
-                    : new RequestException(ErrorCode.INTERNAL, String.valueOf(e.getCause()));
-        } catch (TimeoutException e) {
-            answer.cancel(false);
-            throw new RequestException(ErrorCode.TIMEOUT, "no answer came within " + atMost.toSeconds() + " s");
-        }
-    }
 }

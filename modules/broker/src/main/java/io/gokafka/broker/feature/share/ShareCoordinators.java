@@ -1,4 +1,6 @@
 package io.gokafka.broker.feature.share;
+import io.gokafka.broker.request.ClusterCaller;
+import java.util.EnumSet;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.CheckShareGroup;
@@ -21,38 +23,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends requests to this broker or to another one, without a check of rights.
+ * Asks the two coordinators of a share group: that of its members, and that of its state.
  *
  * <p>Threading: safe for use by several threads; blocks.
  */
-final class BrokerCalls {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+record ShareCoordinators(KernelServices kernel, CoordinatorRuntime<ShareCoordinator> coordinators) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration ONE_TRY = Duration.ofSeconds(1);
-    static final Duration PAUSE = Duration.ofMillis(20);
-
-    private final KernelServices kernel;
-    private final CoordinatorRuntime<ShareCoordinator> coordinators;
-
-    BrokerCalls(KernelServices kernel, CoordinatorRuntime<ShareCoordinator> coordinators) {
-        this.kernel = kernel;
-        this.coordinators = coordinators;
-    }
-
-    /** Waits for a future; throws {@link RequestException}, with {@code TIMEOUT} when the time is up. */
-    <T> T await(CompletableFuture<T> answer, Duration timeout) throws InterruptedException {
-        try {
-            return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw kernel.failures().toRequestException(e);
-        }
-    }
-
-    /** Asks once; throws {@link RequestException}. */
-    <R extends Response> R ask(BrokerId broker, Request<R> request, Duration timeout) throws InterruptedException {
-        return broker.equals(kernel.self())
-                ? await(kernel.router().submit(request, RequestContext.LOCAL), timeout)
-                : kernel.peers().ask(broker, request, timeout);
-    }
 
     /** Asks the coordinator of a group's state once. Fails with {@code TIMEOUT} as soon as a silent coordinator is replaced. */
     <R extends Response> R askStateOnce(String group, Request<R> request, Duration timeout)
@@ -61,7 +38,7 @@ final class BrokerCalls {
         BooleanSupplier leads =
                 () -> coordinators.leaderOf(group).map(leader::equals).orElse(true);
         return leader.equals(kernel.self())
-                ? ask(leader, request, timeout)
+                ? kernel.caller().ask(leader, request, timeout)
                 : kernel.peers().askWhile(leads, leader, request, timeout);
     }
 
@@ -90,7 +67,7 @@ final class BrokerCalls {
         var _ = repeat(
                 "the coordinator of the share group's state",
                 Set.of(),
-                _ -> ask(stateLeader(request.group()), request, PATIENCE));
+                _ -> kernel.caller().ask(stateLeader(request.group()), request, TIMEOUT));
     }
 
     /** Whether a share group exists, by the confirmed state of the group's coordinator. */
@@ -105,10 +82,7 @@ final class BrokerCalls {
     /** Asks the coordinator of a group's members once. */
     <R extends Response> R askGroupOnce(String group, Request<R> request, Duration timeout)
             throws InterruptedException {
-        BrokerId broker = ask(kernel.self(), new FindCoordinator(group), timeout)
-                .coordinator()
-                .id();
-        return ask(broker, request, timeout);
+        return kernel.caller().ask(kernel.caller().coordinatorOf(group, timeout), request, timeout);
     }
 
     /** The number of the group's partition of the internal topic, which must exist. */
@@ -127,35 +101,17 @@ final class BrokerCalls {
         }
     }
 
-    private interface Attempt<T> {
-        T run(Duration timeout) throws InterruptedException;
-    }
-
-    /** The first attempts are short, so that a coordinator that has stopped is left soon. */
-    private static <T> T repeat(String whom, Set<ErrorCode> alsoAfter, Attempt<T> attempt) throws InterruptedException {
-        long start = System.nanoTime();
-        while (true) {
-            Duration waited = Duration.ofNanos(System.nanoTime() - start);
-            try {
-                return attempt.run(waited.compareTo(ONE_TRY) > 0 ? waited : ONE_TRY);
-            } catch (RequestException e) {
-                if (!isMisled(e.code()) && !alsoAfter.contains(e.code())) {
-                    throw e;
-                }
-                if (System.nanoTime() - start > PATIENCE.toNanos()) {
-                    throw new RequestException(
-                            ErrorCode.UNAVAILABLE,
-                            whom + " cannot be asked at the moment; try again: " + e.getMessage());
-                }
-            }
-            Thread.sleep(PAUSE);
+    /** An attempt gets its timeout. The first attempts are short, so that a coordinator that has stopped is left soon. */
+    private static <T> T repeat(String whom, Set<ErrorCode> alsoAfter, ClusterCaller.Attempt<T> attempt) throws InterruptedException {
+        Set<ErrorCode> after = EnumSet.of(ErrorCode.STORAGE_ERROR);
+        after.addAll(ClusterCaller.NOT_DONE);
+        after.addAll(alsoAfter);
+        try {
+            return ClusterCaller.retry(TIMEOUT, after, waited -> attempt.run(waited.compareTo(ONE_TRY) > 0 ? waited : ONE_TRY));
+        } catch (RequestException e) {
+            throw after.contains(e.code())
+                    ? new RequestException(ErrorCode.UNAVAILABLE, whom + " cannot be asked at the moment; try again: " + e.getMessage())
+                    : e;
         }
-    }
-
-    private static boolean isMisled(ErrorCode code) {
-        return switch (code) {
-            case NOT_COORDINATOR, NO_LEADER, NOT_LEADER, UNAVAILABLE, STORAGE_ERROR -> true;
-            default -> false;
-        };
     }
 }

@@ -1,13 +1,15 @@
-package io.gokafka.broker.feature.management.metrics;
+package io.gokafka.broker.feature.schema;
+import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.extension.FeatureMetrics;
+import io.gokafka.broker.extension.Exposition;
 
-import io.gokafka.broker.feature.contract.SchemaUsage;
 
 /** The size of the schema registry. Each broker with a replica tells it. */
 final class SchemaMetrics {
     private SchemaMetrics() {}
 
-    static void writeTo(SchemaUsage usage, Exposition out) {
-        usage.figures().ifPresent(figures -> {
+    static void writeTo(HostedPartitions hosted, long maxBytes, Exposition out) {
+        RegistryPartition.in(hosted).map(RegistryPartition::figures).ifPresent(figures -> {
             out.gauge("gokafka_registry_subjects", "Subjects of the schema registry, also softly deleted ones.")
                     .add(figures.subjects());
             out.gauge("gokafka_registry_versions", "Versions of all subjects, also softly deleted ones.")
@@ -16,7 +18,7 @@ final class SchemaMetrics {
             out.gauge("gokafka_registry_size_bytes", "What the schema registry holds.")
                     .add(figures.bytes());
             out.gauge("gokafka_registry_max_bytes", "The setting registry-max-bytes.")
-                    .add(usage.maxBytes());
+                    .add(maxBytes);
         });
     }
 }

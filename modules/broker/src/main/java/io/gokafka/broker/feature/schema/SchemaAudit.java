@@ -1,4 +1,5 @@
-package io.gokafka.broker.security.access;
+package io.gokafka.broker.feature.schema;
+import io.gokafka.broker.security.access.Changes;
 
 import io.gokafka.api.request.AlterSchemaConfig;
 import io.gokafka.api.request.AlterSchemaMode;
@@ -9,8 +10,8 @@ import io.gokafka.api.request.SchemaVersion;
 import java.util.StringJoiner;
 
 /** The requests about schemas, in words for the audit log. The line's right names the subject. No text has a schema. Pure. */
-final class SchemaChanges {
-    private SchemaChanges() {}
+final class SchemaAudit {
+    private SchemaAudit() {}
 
     static String of(RegisterSchema request) {
         return "register a schema of type " + Changes.cut(request.schema().type(), 32)

@@ -1,0 +1,26 @@
+package io.gokafka.broker.extension;
+
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.QueueFigures;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A feature's metrics on the page {@code /metrics}.
+ *
+ * <p>Threading: called by several threads at a time; must not wait.
+ */
+@FunctionalInterface
+public interface FeatureMetrics {
+    /** Writes the feature's families of metrics. */
+    void writeTo(Exposition out, Surveyed cluster);
+
+    /**
+     * What the last survey of the cluster has found, without what the reader of the page may not see.
+     *
+     * @param time of the survey, in milliseconds since 1970
+     * @param status empty before the first survey
+     * @param queues the partitions of the share groups that this page tells of
+     */
+    record Surveyed(long time, Optional<DescribeStatus.Result> status, List<QueueFigures> queues) {}
+}
