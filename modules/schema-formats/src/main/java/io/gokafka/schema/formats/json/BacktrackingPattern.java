@@ -89,8 +89,9 @@ final class BacktrackingPattern {
     }
 
     private SchemaException cannotRun(String why) {
-        return new SchemaException.LimitExceeded("the pattern '" + Words.clip(regex) + "' " + why
-                + ", so it cannot be checked: write the pattern without look-arounds and back-references");
+        return new SchemaException.LimitExceeded(
+                "the pattern '" + Words.clip(regex) + "' " + why
+                        + ", so it cannot be checked: write the pattern without look-arounds, back-references and large counts");
     }
 
     private static final class CountedText implements CharSequence {

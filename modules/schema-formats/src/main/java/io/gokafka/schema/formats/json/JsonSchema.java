@@ -81,7 +81,14 @@ final class JsonSchema implements ParsedSchema {
     @Override
     public byte[] encode(String json, Optional<String> message) {
         Records.checkNoMessage(message, format());
-        byte[] payload = checked(json).getBytes(StandardCharsets.UTF_8);
+        JsonNode value = JsonReader.record(json);
+        try {
+            Validator.firstViolation(root, value, Effort.forRecord(MAX_STEPS_OF_A_RECORD))
+                    .ifPresent(JsonSchema::refuse);
+        } catch (SchemaException.LimitExceeded e) {
+            throw FieldPath.ROOT.invalid(Words.reason(e));
+        }
+        byte[] payload = compact(value).getBytes(StandardCharsets.UTF_8);
         Records.checkLength(payload.length);
         return payload;
     }
@@ -89,20 +96,27 @@ final class JsonSchema implements ParsedSchema {
     @Override
     public Decoded decode(byte[] payload) {
         Records.checkLength(payload.length);
-        return new Decoded(checked(Records.utf8(ByteBuffer.wrap(payload), FieldPath.ROOT)), Optional.empty());
+        JsonNode value = JsonReader.record(Records.utf8(ByteBuffer.wrap(payload), FieldPath.ROOT));
+        certainViolation(value).ifPresent(JsonSchema::refuse);
+        return new Decoded(compact(value), Optional.empty());
+    }
+
+    /** Empty also for a record that cannot be judged, so that such a record is shown. */
+    private Optional<Validator.Violation> certainViolation(JsonNode value) {
+        Effort effort = Effort.forRecord(MAX_STEPS_OF_A_RECORD);
+        try {
+            return Validator.firstViolation(root, value, effort).filter(_ -> !effort.hasSkippedPatterns());
+        } catch (SchemaException.LimitExceeded _) {
+            return Optional.empty();
+        }
+    }
+
+    private static void refuse(Validator.Violation violation) {
+        throw violation.path().invalid(violation.problem());
     }
 
     /** The record without spaces. */
-    private String checked(String json) {
-        JsonNode value = JsonReader.record(json);
-        try {
-            Validator.firstViolation(root, value, new Effort(MAX_STEPS_OF_A_RECORD))
-                    .ifPresent(violation -> {
-                        throw violation.path().invalid(violation.problem());
-                    });
-        } catch (SchemaException.LimitExceeded e) {
-            throw FieldPath.ROOT.invalid(Words.reason(e));
-        }
+    private static String compact(JsonNode value) {
         return escapeLoneSurrogates(JsonWriter.compact(value));
     }
 

@@ -194,7 +194,32 @@ final class JsonSchemaFormatTest extends SchemaFormatContract {
     }
 
     @Test
-    void patternThatTakesTooLongRefusesTheValue() {
+    void recordWhosePatternCannotBeJudgedIsWrittenAndShown() {
+        String text = json("'" + "x".repeat(4_999) + "'");
+        for (String regex :
+                List.of("^(?!\\\\s*$)(.|\\\\n)*$", "^(\\\\w|\\\\s){1,5000}$", "^(?=x)(.*x){20}!", "(?x)(?=x) x")) {
+            ParsedSchema schema = schema("{'pattern':'" + regex + "'}");
+            assertEquals(
+                    text, schema.decode(schema.encode(text, Optional.empty())).json(), regex);
+        }
+    }
+
+    @Test
+    void skippedPatternHidesNoRecordAndExcusesNoOtherKeyword() {
+        String text = json("'" + "x".repeat(50_000) + "'");
+        assertEquals(
+                text,
+                schema("{'not':{'pattern':'^(?=x)(x|y)*!'}}")
+                        .decode(text.getBytes(StandardCharsets.UTF_8))
+                        .json());
+        assertFalse(fits(schema("{'allOf':[{'pattern':'^(?=x)(x|y)*$'},{'maxLength':9}]}"), text));
+        assertThrows(
+                SchemaException.InvalidData.class,
+                () -> schema("{'pattern':'^(?!x)'}").decode(json("'x'").getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void patternThatTakesTooLongEndsAComparison() {
         for (String regex : List.of(
                 "^(?=a)(.*a){20}$", "(|)".repeat(60) + "(?!)", "^?".repeat(60) + "(?!)", "(?=a)^{999999999}b")) {
             assertThrows(
