@@ -139,7 +139,8 @@ record Registrar(
     FindSchemaVersion.Result find(FindSchemaVersion request, Registry registry, RequestContext client)
             throws InterruptedException {
         Resolution resolution = registry.read(state -> Queries.resolve(state, request));
-        SchemaParser.Parsed parsed = parser.parse(request.schema(), resolution, Sender.of(request.normalize()), client);
+        SchemaParser.Parsed sent = parser.parse(request.schema(), resolution, Sender.of(request.normalize()), client);
+        SchemaParser.Parsed parsed = new SchemaParser.Parsed(sent.candidate().forLookUp(), sent.schema());
         Optional<FindSchemaVersion.Result> found =
                 registry.read(state -> Queries.find(state, request, parsed.candidate()));
         if (found.isEmpty()) {

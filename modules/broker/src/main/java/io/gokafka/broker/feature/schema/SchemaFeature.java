@@ -113,6 +113,11 @@ public final class SchemaFeature implements BrokerFeature {
             return installedParser().portable(schema, client);
         }
 
+        @Override
+        public String withMaps(DescribeSchema.Result schema, RequestContext client) {
+            return installedParser().withMaps(schema, client);
+        }
+
         private SchemaParser installedParser() {
             if (!parser.isDone()) {
                 throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is starting up; try again in a moment");

@@ -88,14 +88,25 @@ final class SchemaParser {
 
     private static Parsed toCandidate(
             SchemaDefinition sent, ParsedSchema read, Optional<String> flaw, Resolution resolution, Sender sender) {
-        ParsedSchema exact = sender == Sender.PLAIN ? read.asDeclared() : read;
-        ParsedSchema normalized = sender == Sender.NORMALIZING ? read.normalizedByClient() : exact.normalized();
-        ParsedSchema schema = resolution.normalize() && sender != Sender.EXACT_COPY ? normalized : exact;
+        ParsedSchema normalized = sender == Sender.NORMALIZING ? read.normalizedByClient() : read.normalized();
+        ParsedSchema schema = resolution.normalize() && sender != Sender.EXACT_COPY ? normalized : read;
         checkStorable(schema.text());
         SchemaDefinition stored =
                 new SchemaDefinition(sent.type(), schema.text(), resolution.references(), sent.metadata());
         SchemaContent content = new SchemaContent(stored, schema.identity(), normalized.identity(), resolution.ids());
-        return new Parsed(new Candidate(resolution, content, flaw, schema.resolvedIdentity(), Map.of()), schema);
+        Optional<String> resolved = schema.resolvedIdentity();
+        Optional<Candidate.OtherForm> otherForm = resolved.filter(
+                        _ -> sent.type().equals(SchemaDefinition.PROTOBUF))
+                .map(identity -> new Candidate.OtherForm(
+                        new SchemaContent(
+                                stored, identity, normalized.resolvedIdentity().orElse(identity), resolution.ids()),
+                        !declaresEntries(read)));
+        return new Parsed(new Candidate(resolution, content, flaw, resolved, otherForm, Map.of()), schema);
+    }
+
+    /** Whether a text declares the entry of a map before another message. Only then do the two normalizations differ. */
+    private static boolean declaresEntries(ParsedSchema schema) {
+        return !schema.normalized().text().equals(schema.normalizedByClient().text());
     }
 
     private static void checkStorable(SchemaMetadata metadata) {
@@ -156,8 +167,7 @@ final class SchemaParser {
         return resolvedIdentities.get(key).orElseGet(() -> {
             Optional<String> identity = compute(client, () -> {
                 try {
-                    ParsedSchema schema = parsed(stored.id(), stored.definition(), stored.dependencies())
-                            .asDeclared();
+                    ParsedSchema schema = parsed(stored.id(), stored.definition(), stored.dependencies());
                     return (normalize ? schema.normalized() : schema).resolvedIdentity();
                 } catch (SchemaException _) {
                     return Optional.empty();
@@ -200,6 +210,15 @@ final class SchemaParser {
                 () -> parsed(stored.id(), stored.schema(), stored.dependencies())
                         .serializedText()
                         .orElse(stored.schema().text()));
+    }
+
+    /** A Protobuf text with {@code map<>} in the place of each declared entry. */
+    String withMaps(DescribeSchema.Result stored, RequestContext client) {
+        return compute(
+                client,
+                () -> parsed(stored.id(), stored.schema(), stored.dependencies())
+                        .normalizedByClient()
+                        .text());
     }
 
     /** The names of the formats. */

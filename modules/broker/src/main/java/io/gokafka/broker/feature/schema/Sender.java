@@ -3,11 +3,11 @@ package io.gokafka.broker.feature.schema;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.broker.feature.schema.decision.Resolution;
 
-/** Who has sent a schema. The sender decides which message indexes the stored text must have. */
+/** Who has sent a schema. The sender decides how the text is normalized. */
 enum Sender {
-    /** A client or an import that counts the messages as its text declares them. */
+    /** A client or an import whose text is normalized only by the subject's settings. Declared entries of Protobuf maps stay. */
     PLAIN,
-    /** A client that asks for the normalization itself. */
+    /** A client that asks for the normalization itself. Confluent's Java serializer then counts no entry of a map. */
     NORMALIZING,
     /** An import of the very text that another gokafka stores. */
     EXACT_COPY;

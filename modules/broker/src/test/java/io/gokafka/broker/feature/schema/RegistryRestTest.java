@@ -94,6 +94,20 @@ final class RegistryRestTest {
         assertEquals(1, auditedRegistrations(0), "one refused attempt; a repetition is no change");
     }
 
+    @Test
+    void goGetsTheTextOfJavaWithMaps() {
+        RunningBroker broker = start(0);
+        String text = "message M { repeated AEntry a = 1; message AEntry { option map_entry = true;"
+                + " optional string key = 1; optional string value = 2; } message N {} }";
+        assertTrue(call(broker, "POST " + VERSIONS, "{'schemaType':'PROTOBUF','schema':'" + text + "'}")
+                .startsWith("200"));
+
+        assertEquals("200 " + text, call(broker, "GET /schemas/ids/1/schema", ""));
+        String forGo = call(broker, "GET /schemas/ids/1/schema", "", "Confluent-Client-Version: go/2.12.0");
+        assertFalse(forGo.contains("map_entry"), forGo);
+        assertTrue(forGo.contains("map<string, string> a = 1;\n  message N"), forGo);
+    }
+
     private static void assertReads(RunningBroker broker) {
         String version = "{'subject':'a/b','version':1,'id':1," + GUID + ",'schema':'\\'int\\''}";
         assertEquals(

@@ -36,6 +36,10 @@ final class SameSchemaTest {
     private static final SchemaDefinition FROM_JAVA = proto(HEAD + "repeated LabelsEntry labels = 1;"
             + " message LabelsEntry { option map_entry = true; string key = 1; string value = 2; } " + TAIL);
 
+    /** As Python and JavaScript send the file. */
+    private static final SchemaDefinition DESCRIPTOR =
+            proto(parse(FILE).serializedText().orElseThrow());
+
     private final MemoryRegistry registry = new MemoryRegistry();
 
     private static SchemaDefinition proto(String text) {
@@ -58,7 +62,7 @@ final class SameSchemaTest {
                 .version();
     }
 
-    /** Earlier releases stored each text unmoved, and gave both texts the identity of the text with a map. */
+    /** Earlier releases gave both texts the identity of the text with a map. */
     private void storeAsEarlierRelease(SchemaDefinition schema) {
         SchemaContent content = new SchemaContent(
                 schema, parse(FILE).identity(), parse(FILE).normalized().identity(), List.of());
@@ -69,65 +73,94 @@ final class SameSchemaTest {
                 true));
     }
 
-    @Test
-    void eachIdHasTheMessageIndexesOfItsSender() {
-        int ofFile = registry.register("a", FILE).id();
-        int ofJava = registry.register("b", FROM_JAVA).id();
+    private int registerNormalized(String subject, SchemaDefinition schema) {
+        return registry.ask(new RegisterSchema(subject, schema, true, 0, 0))
+                .version()
+                .id();
+    }
 
-        assertEquals("Event.Refunded", messageAt(ofFile, 1));
-        assertEquals("Event.Paid", messageAt(ofJava, 1));
-        assertEquals(
-                ofJava,
-                registry.register("c", proto(parse(FILE).serializedText().orElseThrow()))
-                        .id());
-        assertEquals(
-                ofFile,
-                registry.ask(new FindSchemaVersion("a", FROM_JAVA, true, false))
-                        .version()
-                        .id());
-        registry.ask(new AlterSchemaConfig("d", Optional.empty(), Optional.of(true), false));
-        assertEquals("Event.Paid", messageAt(registry.register("d", FROM_JAVA).id(), 1));
+    private String textOf(int id) {
+        return registry.ask(new DescribeSchema(id)).schema().text();
     }
 
     @Test
-    void anEarlierTextWithAMapKeepsItsIdAndItsMeaningButGetsNoWriterWithOtherIndexes() {
+    void javaRegistersAnIdWhoseTextJavaNumbersAsItWrites() {
+        int ofFile = registry.register("s", FILE).id();
+        int ofJava = registry.register("s", FROM_JAVA).id();
+
+        assertEquals(FROM_JAVA.text(), textOf(ofJava));
+        assertEquals(ofJava, find("s", FROM_JAVA).id());
+        assertEquals(ofFile, find("s", DESCRIPTOR).id());
+        assertEquals(ofFile, registerNormalized("s", FROM_JAVA));
+        registry.ask(new AlterSchemaConfig("d", Optional.empty(), Optional.of(true), false));
+        assertEquals(ofJava, registry.register("d", FROM_JAVA).id());
+    }
+
+    @Test
+    void onlyJavaWithNormalizationAvoidsTheIdOfJavasText() {
+        int ofJava = registry.register("s", FROM_JAVA).id();
+
+        assertEquals(ofJava, find("s", DESCRIPTOR).id());
+        assertEquals(ofJava, registry.register("s", FILE).id());
+        assertEquals(ofJava, registry.register("other", DESCRIPTOR).id());
+        assertFalse(textOf(registerNormalized("s", FROM_JAVA)).contains("map_entry"));
+    }
+
+    @Test
+    void aTextWithAMapKeepsTheIndexesThatGoWrites() {
+        int id = registry.register("s", FILE).id();
+
+        assertEquals(FILE.text(), textOf(id));
+        assertEquals("Event.Paid", messageAt(id, 1));
+        assertEquals("Event.Refunded", messageAt(registerNormalized("n", FILE), 2));
+    }
+
+    @Test
+    void aDescriptorGetsATextThatJavaNumbersAsJavaScriptWrites() {
+        assertFalse(textOf(registry.register("s", DESCRIPTOR).id()).contains("LabelsEntry"));
+    }
+
+    @Test
+    void eachFormFindsAFileThatWasRegisteredAhead() {
+        int id = registry.register("s", FILE).id();
+
+        assertEquals(id, find("s", DESCRIPTOR).id());
+        assertEquals(id, find("s", FROM_JAVA).id());
+    }
+
+    @Test
+    void anEarlierTextWithAMapIsFoundByEachForm() {
         storeAsEarlierRelease(FILE);
 
-        assertEquals(1, find("s", FILE).id());
-        assertEquals(
-                1,
-                registry.register("s", FILE.withText(FILE.text() + " // again")).id());
-        assertEquals(
-                1,
-                registry.ask(new RegisterSchema("s", FROM_JAVA, true, 0, 0))
-                        .version()
-                        .id());
+        for (SchemaDefinition form : List.of(FILE, DESCRIPTOR, FROM_JAVA)) {
+            assertEquals(1, find("s", form).id());
+            assertEquals(1, registerNormalized("s", form));
+        }
+        assertEquals(1, registry.register("s", DESCRIPTOR).id());
         assertFalse(registry.ask(new RegisterSchema("s", FILE, false, 1, 1)).created());
-        assertEquals("Event.Paid", messageAt(1, 1));
         assertEquals(2, registry.register("s", FROM_JAVA).id());
     }
 
     @Test
-    void anEarlierTextOfJavaKeepsItsIdForAllWhoCountAsJava() {
+    void anEarlierTextOfJavaKeepsItsId() {
         storeAsEarlierRelease(FROM_JAVA);
 
         assertEquals(1, registry.register("s", FROM_JAVA).id());
         assertEquals(1, registry.register("other", FROM_JAVA).id());
-        assertEquals(
-                1, find("s", proto(parse(FILE).serializedText().orElseThrow())).id());
-        assertEquals(2, registry.register("s", FILE).id());
+        assertEquals(1, find("s", DESCRIPTOR).id());
+        assertEquals(1, registry.register("s", FILE).id());
     }
 
     @Test
-    void anImportKeepsTheIndexesOfItsSource() {
+    void anImportKeepsTheTextOfItsSource() {
         registry.setMode(SchemaSettings.REGISTRY, SchemaMode.IMPORT);
         registry.ask(new RegisterSchema("confluent", FILE, false, 1, 1, Optional.of(new UUID(1, 2))));
-        RegisterSchema.Result copy = registry.ask(
-                new RegisterSchema("gokafka", FILE, false, 2, 1, Optional.of(FILE.derivedGuid(List.of()))));
+        registry.ask(new RegisterSchema("earlier", FILE, false, 2, 1));
+        registry.ask(new RegisterSchema("java", FROM_JAVA, false, 3, 1));
 
-        assertEquals("Event.Refunded", messageAt(1, 1));
-        assertEquals("Event.Paid", messageAt(2, 1));
-        assertEquals(FILE, copy.schema());
+        assertEquals(FILE.text(), textOf(1));
+        assertEquals(FILE.text(), textOf(2));
+        assertEquals(FROM_JAVA.text(), textOf(3));
     }
 
     @Test

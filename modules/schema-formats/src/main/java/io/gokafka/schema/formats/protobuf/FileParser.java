@@ -15,13 +15,11 @@ final class FileParser {
 
     private final Tokens tokens;
     private final OptionParser options;
-    private final MessageOrder order;
     private final FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder();
 
     private FileParser(String text) {
         this.tokens = new Tokens(text);
         this.options = new OptionParser(tokens);
-        this.order = new MessageOrder(tokens);
     }
 
     static ParsedFile parse(String text) {
@@ -33,13 +31,6 @@ final class FileParser {
         FileParser parser = new FileParser(text);
         var _ = parser.file();
         return parser.tokens.spelling.applyTo(text);
-    }
-
-    /** The text as {@link MessageOrder} changes it. */
-    static String declaredFirst(String text) {
-        FileParser parser = new FileParser(text);
-        var _ = parser.file();
-        return parser.order.declaredFirst(text);
     }
 
     /** Whether a text begins as a {@code .proto} file does, and closes its braces. */
@@ -64,12 +55,11 @@ final class FileParser {
             throw tokens.unexpected("a schema");
         }
         syntax();
-        TypeParser types = new TypeParser(tokens, Syntax.of(file.getSyntax()), order);
-        MessageOrder.Scope statements = order.scope(file::getMessageTypeCount);
+        TypeParser types = new TypeParser(tokens, Syntax.of(file.getSyntax()));
         while (!tokens.atEnd()) {
-            statements.read(() -> statement(types));
+            statement(types);
         }
-        return new ParsedFile(file.build(), tokens.places(), order.isDeclared());
+        return new ParsedFile(file.build(), tokens.places(), types.isDeclared());
     }
 
     private void syntax() {

@@ -35,7 +35,7 @@ final class Messages {
         return type.toProto().getOptions().getMapEntry();
     }
 
-    /** The declared entries of maps that come before another message. Each client counts such an entry, so a text must keep it. */
+    /** The declared entries of maps that come before another message. Confluent's Java client counts only declared entries, so a text must keep them. */
     static Set<Descriptor> countedEntries(FileDescriptor file, Predicate<Descriptor> isDeclared) {
         return flatten(file.getMessageTypes())
                 .flatMap(type -> type.getNestedTypes().reversed().stream()

@@ -25,7 +25,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A parsed Protobuf schema. The identity is that of the printed descriptor, so the text and the serialized form have the same one. */
+/**
+ * A parsed Protobuf schema. The identity is that of the printed descriptor, so a text and its serialized form have the same one.
+ *
+ * <p>A map implies a nested message for its entries. Confluent's Java serializer sends a text that declares this message, and Java then
+ * counts the message in the message indexes. So a text that declares an entry before another message has an identity of its own.
+ */
 final class ProtobufSchema implements ParsedSchema {
     /** The file's name in the serialized form, as in Confluent's registry. */
     private static final String FILE_NAME = "default";
@@ -40,23 +45,11 @@ final class ProtobufSchema implements ParsedSchema {
     /** See {@link Messages#countedEntries}. */
     private final Set<Descriptor> countedEntries;
 
-    private final Origin origin;
-
-    /** Where the text comes from. */
-    private enum Origin {
-        TEXT,
-        /** The client counts the messages of the descriptor that it has sent. */
-        DESCRIPTOR,
-        /** A text whose messages were moved. */
-        MOVED
-    }
-
-    private ProtobufSchema(String text, Imports imports, Origin origin, Strictness strictness) {
+    private ProtobufSchema(String text, Imports imports, Strictness strictness) {
         ParsedFile parsed = FileParser.parse(text);
         this.file = Linker.link(parsed, FILE_NAME, imports, strictness);
         this.text = text;
         this.imports = imports;
-        this.origin = origin;
         this.types = Imports.typesFor(file);
         this.countedEntries = Messages.countedEntries(file, parsed.isDeclared());
     }
@@ -68,20 +61,20 @@ final class ProtobufSchema implements ParsedSchema {
         }
         String text = textOf(source, FILE_NAME, imports, strictness);
         SchemaLimits.checkSize(text, references);
-        return new ProtobufSchema(text, imports, text.equals(source) ? Origin.TEXT : Origin.DESCRIPTOR, strictness);
+        return new ProtobufSchema(text, imports, strictness);
     }
 
     /** The same definitions in another text. */
-    private ProtobufSchema withText(String other, Origin otherOrigin) {
+    private ProtobufSchema withText(String other) {
         SchemaLimits.checkSize(other, List.of());
-        return Parsing.guarded(() -> new ProtobufSchema(other, imports, otherOrigin, Strictness.REGISTERED));
+        return Parsing.guarded(() -> new ProtobufSchema(other, imports, Strictness.REGISTERED));
     }
 
-    /** A text stays as it is, with its comments. A serialized descriptor is printed. */
+    /** A text stays as it is, with its comments. A serialized descriptor is printed with {@code map<>}. */
     static String textOf(String source, String fileName, Imports imports, Strictness strictness) {
         return descriptor(source)
                 .map(proto -> Linker.link(ParsedFile.of(proto), fileName, imports, strictness))
-                .map(file -> ProtoPrinter.print(file, false, Messages.countedEntries(file, _ -> true)))
+                .map(file -> ProtoPrinter.print(file, false, Set.of()))
                 .orElse(source);
     }
 
@@ -116,24 +109,24 @@ final class ProtobufSchema implements ParsedSchema {
         return Digest.of(ProtoPrinter.print(file, false, countedEntries));
     }
 
-    /** A registry may hold such a text with the identity that protoc's count gives it, so the stored identity does not find the text. */
+    /** The identity of the other form: with declared entries for a text with {@code map<>}, and the reverse. */
     @Override
     public Optional<String> resolvedIdentity() {
-        return origin == Origin.MOVED || !countedEntries.isEmpty() ? Optional.of(identity()) : Optional.empty();
+        Set<Descriptor> entries = entriesBeforeMessages();
+        return entries.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Digest.of(ProtoPrinter.print(file, false, countedEntries.isEmpty() ? entries : Set.of())));
     }
 
-    @Override
-    public ProtobufSchema asDeclared() {
-        String moved = origin == Origin.TEXT ? FileParser.declaredFirst(text) : text;
-        return moved.equals(text) ? this : withText(moved, Origin.MOVED);
+    private Set<Descriptor> entriesBeforeMessages() {
+        return Messages.countedEntries(file, _ -> true);
     }
 
+    /** Declares no entry. Each message keeps its position in the descriptor. */
     @Override
-    public ParsedSchema normalizedByClient() {
-        ProtobufSchema uncounted = origin == Origin.DESCRIPTOR || countedEntries.isEmpty()
-                ? this
-                : withText(ProtoPrinter.printUnordered(file), Origin.TEXT);
-        return uncounted.asDeclared().normalized();
+    public ProtobufSchema normalizedByClient() {
+        return withText(ProtoPrinter.print(file, true, Set.of()));
     }
 
     @Override
@@ -143,7 +136,10 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public ParsedSchema normalized() {
-        return withText(ProtoPrinter.print(file, true, countedEntries), origin);
+        ProtobufSchema sorted = normalizedByClient();
+        return countedEntries.isEmpty()
+                ? sorted
+                : withText(ProtoPrinter.print(sorted.file, true, sorted.entriesBeforeMessages()));
     }
 
     @Override

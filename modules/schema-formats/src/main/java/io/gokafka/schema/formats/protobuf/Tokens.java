@@ -20,7 +20,6 @@ final class Tokens {
     private static final Pattern NAME = Pattern.compile("\\.?[\\w-]++(?:\\.[\\w-]++)*+");
 
     private static final Pattern PIECE_OF_NAME = Pattern.compile("[\\w.-]++");
-    private static final Pattern REST_OF_LINE = Pattern.compile("[ \\t\\r]*+(?://[^\\n]*+)?\\n");
     private static final Pattern END_OF_LINE = Pattern.compile("[ \\t]*+\\n");
 
     final Spelling spelling = new Spelling();
@@ -64,12 +63,6 @@ final class Tokens {
         previous = current;
         current = scan();
         return previous;
-    }
-
-    /** The position behind the last token that was read, and behind the rest of its line if only a comment follows. */
-    int endOfStatement() {
-        Matcher rest = REST_OF_LINE.matcher(text).region(previous.end(), text.length());
-        return rest.lookingAt() ? rest.end() : previous.end();
     }
 
     boolean atEnd() {

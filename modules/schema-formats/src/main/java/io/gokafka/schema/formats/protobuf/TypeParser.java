@@ -8,6 +8,7 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
 import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.TextFormat;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.schema.formats.common.Parsing;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Parses messages, enums and extensions into the descriptors that protoc makes of them. Each method begins after its keyword. */
@@ -39,11 +41,10 @@ final class TypeParser {
     private final Tokens tokens;
     private final OptionParser options;
     private final Syntax syntax;
-    private final MessageOrder order;
+    private final Set<String> declaredNames = new HashSet<>();
     private int depth;
 
-    TypeParser(Tokens tokens, Syntax syntax, MessageOrder order) {
-        this.order = order;
+    TypeParser(Tokens tokens, Syntax syntax) {
         this.tokens = tokens;
         this.options = new OptionParser(tokens);
         this.syntax = syntax;
@@ -64,8 +65,14 @@ final class TypeParser {
 
     DescriptorProto message(String scope) {
         String name = tokens.definition(scope);
-        order.declared(Tokens.join(scope, name));
+        declaredNames.add(Tokens.join(scope, name));
         return body(scope, name);
+    }
+
+    /** Whether the text declares a message, and no map or group implies it. A text may name its package behind its messages. */
+    Predicate<Descriptor> isDeclared() {
+        Set<String> names = Set.copyOf(declaredNames);
+        return type -> names.contains(type.getFullName()) || names.contains(Messages.localName(type));
     }
 
     private DescriptorProto body(String outer, String name) {
@@ -75,8 +82,7 @@ final class TypeParser {
         }
         DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(name);
         String scope = Tokens.join(outer, name);
-        MessageOrder.Scope statements = order.scope(message::getNestedTypeCount);
-        tokens.block(() -> statements.read(() -> member(message, scope)));
+        tokens.block(() -> member(message, scope));
         addOneofsOfOptionalFields(message);
         depth--;
         return message.build();

@@ -3,97 +3,59 @@ package io.gokafka.schema.formats.protobuf;
 import static io.gokafka.schema.formats.protobuf.ProtobufFormatTest.PROTO3;
 import static io.gokafka.schema.formats.protobuf.ProtobufFormatTest.proto;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.schema.ParsedSchema;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Confluent's Java client counts the messages that a text declares. Other clients count the messages of the descriptor. */
+/** Confluent's Java client counts the messages that a text declares. Python, Go and gokafka count the messages of the descriptor. */
 final class MessageIndexesTest {
     private static final String NESTED = "message Paid {} message Refunded {} }";
     private static final String FILE = PROTO3 + "message Event { map<string, string> labels = 1; " + NESTED;
     private static final String FROM_JAVA = PROTO3 + "message Event { repeated .Event.LabelsEntry labels = 1;"
             + " message LabelsEntry { option map_entry = true; string key = 1; string value = 2; } " + NESTED;
 
-    /** The index of Paid, which must be the same in the text and in the descriptor. */
-    private static int indexOfPaid(ParsedSchema schema) {
-        ParsedSchema stored = proto(schema.text());
-        List<String> declared = java.util.regex.Pattern.compile("message (\\w+)")
-                .matcher(stored.text())
-                .results()
-                .skip(1)
-                .map(found -> found.group(1))
-                .toList();
-        int index = stored.encode("{}", Optional.of("Event.Paid"))[2] / 2;
-        assertEquals(declared.indexOf("Paid"), index, stored.text());
-        assertEquals(schema.identity(), stored.identity());
-        return index;
-    }
-
     @Test
-    void textsWithOtherIndexesAreOtherSchemas() {
-        ParsedSchema file = proto(FILE).asDeclared();
-        ParsedSchema fromJava = proto(FROM_JAVA).asDeclared();
-        assertEquals(0, indexOfPaid(file));
-        assertEquals(1, indexOfPaid(fromJava));
+    void textsThatJavaNumbersDifferentlyAreOtherFormsOfEachOther() {
+        ParsedSchema file = proto(FILE);
+        ParsedSchema fromJava = proto(FROM_JAVA);
         assertNotEquals(file.identity(), fromJava.identity());
-        assertNotEquals(proto(FILE).identity(), fromJava.identity(), "the identity of a text that is stored unmoved");
+        assertEquals(Optional.of(fromJava.identity()), file.resolvedIdentity());
+        assertEquals(Optional.of(file.identity()), fromJava.resolvedIdentity());
         assertEquals(file.unorderedIdentity(), fromJava.unorderedIdentity());
     }
 
     @Test
-    void descriptorKeepsItsIndexesInTheText() {
-        ParsedSchema fromPython = proto(proto(FILE).serializedText().orElseThrow());
-        assertEquals(1, indexOfPaid(fromPython.asDeclared()));
-        assertEquals(1, indexOfPaid(fromPython.normalizedByClient()));
-        assertEquals(proto(FROM_JAVA).identity(), fromPython.identity());
+    void descriptorIsStoredWithItsMaps() {
+        ParsedSchema fromDescriptor = proto(proto(FILE).serializedText().orElseThrow());
+        assertEquals(proto(FILE).identity(), fromDescriptor.identity());
+        assertFalse(fromDescriptor.text().contains("map_entry"));
     }
 
     @Test
-    void onlyAClientThatNormalizesSkipsTheEntries() {
-        assertEquals(1, indexOfPaid(proto(FROM_JAVA).normalized()));
-        assertEquals(0, indexOfPaid(proto(FROM_JAVA).normalizedByClient()));
+    void onlyAClientThatNormalizesLosesTheDeclaredEntries() {
+        assertTrue(proto(FROM_JAVA).normalized().text().contains("map_entry"));
         assertEquals(
-                proto(FILE).normalizedByClient().identity(),
-                proto(FROM_JAVA).normalizedByClient().identity());
+                proto(FILE).normalized().text(),
+                proto(FROM_JAVA).normalizedByClient().text());
     }
 
     @Test
-    void messagesMoveWithTheirCommentsAtEachLevel() {
-        String text = """
-                message A {
-                  optional int32 a = 1; // first
-                  map<int32, B> b = 2;
-                  // about B
-                  message B {
-                    optional group G = 1 {}
-                    message C {} // about C
-                  }
-                  optional int32 c = 3;
-                  message D {}
-                }
-                """;
-        assertEquals("""
-                message A {
-                  optional int32 a = 1; // first
-                  // about B
-                  message B {
-                    message C {} // about C
-                    optional group G = 1 {}
-                  }
-                  message D {}
-                  map<int32, B> b = 2;
-                  optional int32 c = 3;
-                }
-                """, proto(text).asDeclared().text());
+    void noNormalizationMovesAMessage() {
+        for (String text : new String[] {FILE, FROM_JAVA}) {
+            byte[] paid = {4, 0, 2};
+            assertEquals(Optional.of("Event.Paid"), proto(text).normalized().messageName(paid));
+            assertEquals(
+                    Optional.of("Event.Paid"), proto(text).normalizedByClient().messageName(paid));
+        }
     }
 
     @Test
-    void textWhoseCountsAgreeStays() {
+    void textWhoseCountsAgreeHasNoOtherForm() {
         String text = PROTO3 + "message M { message N {} map<string, N> n = 1; } message O {}";
-        assertEquals(text, proto(text).asDeclared().text());
-        assertEquals(Optional.empty(), proto(text).asDeclared().resolvedIdentity());
+        assertEquals(Optional.empty(), proto(text).resolvedIdentity());
     }
 }

@@ -79,16 +79,13 @@ final class ProtobufFormatTest extends SchemaFormatContract {
 
     /** Each descriptor was made by {@code protoc -o NAME.desc NAME.txt}. */
     @Test
-    void textGivesTheDescriptorOfProtoc() throws IOException {
+    void textGivesTheDescriptorOfProtocAndBothHaveOneIdentity() throws IOException {
         for (String name : List.of("shop", "legacy", "edition")) {
             FileDescriptorProto expected =
                     FileDescriptorSet.parseFrom(resource(name + ".desc")).getFile(0);
             ParsedSchema fromText = proto(new String(resource(name + ".txt"), StandardCharsets.UTF_8));
             ParsedSchema fromDescriptor = proto(base64(expected));
-            // Only shop.txt declares a message behind a map. See MessageIndexesTest.
-            assertEquals(
-                    !name.equals("shop"), fromText.identity().equals(fromDescriptor.identity()), fromDescriptor.text());
-            assertEquals(fromText.unorderedIdentity(), fromDescriptor.unorderedIdentity());
+            assertEquals(fromText.identity(), fromDescriptor.identity(), fromDescriptor.text());
             for (ParsedSchema schema : List.of(fromText, fromDescriptor)) {
                 assertEquals(
                         expected.toBuilder().setName("default").toString(),

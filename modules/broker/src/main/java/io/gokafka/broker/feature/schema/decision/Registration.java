@@ -143,7 +143,12 @@ public record Registration(
                 .withMeaning(content.meaning())
                 .or(() -> state.ids().withGuid(content.derivedGuid()).stream()
                         .filter(candidate::matches)
-                        .findFirst());
+                        .findFirst())
+                .or(() -> candidate
+                        .acceptedForm()
+                        .flatMap(form -> state.ids()
+                                .withMeaning(
+                                        form.withMetadata(content.metadata()).meaning())));
         if (equal.isPresent()) {
             return add(state, SchemaEntry.of(equal.get()), version, List.of());
         }

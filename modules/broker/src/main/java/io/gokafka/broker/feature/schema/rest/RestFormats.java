@@ -14,4 +14,7 @@ public interface RestFormats {
 
     /** The text of a schema in a spelling that Confluent's clients parse. */
     String portable(DescribeSchema.Result schema, RequestContext client);
+
+    /** The text of a Protobuf schema with {@code map<>} in the place of each declared entry. */
+    String withMaps(DescribeSchema.Result schema, RequestContext client);
 }

@@ -66,15 +66,18 @@ record SchemaViews(RestFormats formats) {
     /** A schema with the text that the parameter {@code format} asks for. */
     SchemaDefinition formatted(RestCall call, DescribeSchema.Result stored) {
         SchemaDefinition schema = stored.schema();
-        return isSerialized(call, schema)
-                ? schema.withText(formats.serialized(stored, call.client()))
+        if (isSerialized(call, schema)) {
+            return schema.withText(formats.serialized(stored, call.client()));
+        }
+        return needsMaps(call, schema)
+                ? schema.withText(formats.withMaps(stored, call.client()))
                 : portable(call, stored);
     }
 
     /** The same for an answer that lacks the schema's dependencies. */
     SchemaDefinition formatted(RestCall call, SchemaVersion version, SchemaDefinition schema)
             throws InterruptedException {
-        return isSerialized(call, schema)
+        return isSerialized(call, schema) || needsMaps(call, schema)
                 ? formatted(call, call.ask(new DescribeSchema(version.id())))
                 : portable(call, version, schema);
     }
@@ -95,6 +98,13 @@ record SchemaViews(RestFormats formats) {
     private static boolean isSerialized(RestCall call, SchemaDefinition schema) {
         return schema.type().equals(SchemaDefinition.PROTOBUF)
                 && "serialized".equalsIgnoreCase(call.parameters().get("format"));
+    }
+
+    /** The parser of Confluent's Go client refuses a declared entry. That client numbers the messages of both forms alike. */
+    private static boolean needsMaps(RestCall call, SchemaDefinition schema) {
+        return call.http().header("confluent-client-version").startsWith("go/")
+                && schema.type().equals(SchemaDefinition.PROTOBUF)
+                && schema.text().contains("map_entry");
     }
 
     /** The bare text of a schema. */
