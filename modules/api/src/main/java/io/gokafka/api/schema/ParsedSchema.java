@@ -39,20 +39,11 @@ public interface ParsedSchema {
     ParsedSchema normalized();
 
     /**
-     * The schema that a registry stores for a client's text. Confluent's clients count only the messages that a Protobuf text declares,
-     * and {@link #decode} also counts the entries of maps, as protoc does. In the text of the result, both counts give each message the
-     * index that the client writes. The other formats return this schema.
-     */
-    default ParsedSchema asDeclared() {
-        return this;
-    }
-
-    /**
      * As {@link #normalized}, for a client that asks for the normalization itself. Confluent's Java serializer then counts no entry of a
      * Protobuf map, although its text declares the entries.
      */
     default ParsedSchema normalizedByClient() {
-        return asDeclared().normalized();
+        return normalized();
     }
 
     /**

@@ -128,7 +128,7 @@ public final class LinkControl {
         LocalCopies local = new LocalCopies(kernel, copies);
         router.addBlocking(DescribeCopies.class, (_, _) -> local.describe());
         router.addBlocking(VerifyCopy.class, (request, _) -> local.verify(request));
-        OffsetGate gate = new OffsetGate(context.states().gate(), router);
+        OffsetGate gate = new OffsetGate(context.states().gate(), context.kernel().caller());
         router.addBlocking(CopyOffsets.class, (request, _) -> gate.commit(request));
     }
 }
