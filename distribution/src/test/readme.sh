@@ -62,7 +62,11 @@ while IFS= read -r command <&3; do
   echo "readme: $command"
   case $command in
     "./mvnw verify  "*) ;;
-    "./gokafka cluster"*) start cluster "$command" && await cluster 'Ctrl-C stops' sleep 0.2 ;;
+    "./gokafka cluster"*)
+      stop_all
+      rm -f cluster.out
+      start cluster "$command" && await cluster ' brokers is ready:' sleep 0.2 ;;
+    "./gokafka join"*) start join "$command" && await join ' is ready: ' sleep 0.2 ;;
     *" --follow"*)
       name=follow${#running[@]}
       start "$name" "$command" && await "$name" "for $name" ./gokafka produce orders "for $name" ;;
@@ -71,7 +75,7 @@ while IFS= read -r command <&3; do
   esac
 done 3< <(sed -e ':join' -e '/\\$/ { N; s/\\\n *//; b join' -e '}' "$root/README.md" | sed -n 's/^    //p')
 
-for line in 'first message' '{"cents":250}'; do
+for line in 'first message' 'from kcat'; do
   grep -qxF "$line" commands.out || fail "no command has printed $line"
 done
 echo "readme: passed"
