@@ -1,5 +1,5 @@
 # Builds the container image from the source: docker build -t gokafka .
-# docs/containers.md describes the image. distribution/src/container/oci-archive.sh makes it without an engine.
+# docs/operations/containers.md describes the image. distribution/src/container/oci-archive.sh makes it without an engine.
 
 FROM eclipse-temurin:25-jdk AS build
 WORKDIR /source

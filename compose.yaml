@@ -5,7 +5,7 @@
 #   the console                 http://localhost:8080/
 #   the schema registry         http://localhost:18081, in this network http://node1:8081
 #
-# The brokers have no TLS and no logins, so their ports are published on loopback only. See docs/containers.md.
+# The brokers have no TLS and no logins, so their ports are published on loopback only. See docs/operations/containers.md.
 name: gokafka
 
 x-broker: &broker

@@ -37,7 +37,7 @@
     <module>distribution</module>
   </modules>
 
-  <!-- Every version of the build stands here; docs/dependencies.md gives the reason for each. -->
+  <!-- Every version of the build stands here; docs/development/dependencies.md gives the reason for each. -->
   <properties>
     <jdk.release>25</jdk.release>
     <maven.required>3.9.16</maven.required>
@@ -109,7 +109,7 @@
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>${jdk.release}</maven.compiler.release>
 
-    <!-- Tests with these JUnit tags are left to the profiles of the same names. docs/testing.md describes the tiers. -->
+    <!-- Tests with these JUnit tags are left to the profiles of the same names. docs/development/testing.md describes the tiers. -->
     <excludedGroups>ci,long</excludedGroups>
     <!-- Whether the image gets the AOT caches, the shells' completions and an archive. These take over a minute. -->
     <image.complete>false</image.complete>
@@ -598,7 +598,7 @@
       </properties>
     </profile>
 
-    <!-- -Pmutations: PIT changes the classes of -DtargetClasses, and reports the changes that no test notices. See docs/testing.md. -->
+    <!-- -Pmutations: PIT changes the classes of -DtargetClasses, and reports the changes that no test notices. See docs/development/testing.md. -->
     <profile>
       <id>mutations</id>
       <build>

@@ -1,4 +1,4 @@
-# Proposes newer libraries once a week. docs/dependencies.md gives the reason for each version that is held back.
+# Proposes newer libraries once a week. docs/development/dependencies.md gives the reason for each version that is held back.
 version: 2
 updates:
   - package-ecosystem: maven

@@ -36,7 +36,7 @@ find_jdk() {
   return 1
 }
 
-# Prints the command that installs a JDK on this system, or nothing. docs/install.md has the same commands.
+# Prints the command that installs a JDK on this system, or nothing. docs/start/install.md has the same commands.
 # A subshell, as os-release sets variables. Fedora and openSUSE have what jlink needs in a package of its own, jmods.
 jdk_command() (
   sudo="sudo "

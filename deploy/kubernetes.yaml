@@ -1,5 +1,5 @@
 # Three gokafka brokers, for any namespace: kubectl apply -f THIS_FILE
-# Rendered from the Helm chart with its default values. See docs/kubernetes.md.
+# Rendered from the Helm chart with its default values. See docs/operations/kubernetes.md.
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

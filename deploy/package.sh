@@ -11,7 +11,7 @@ command -v helm >/dev/null || { echo "package.sh: helm is missing; run distribut
 helm package "$here/helm/gokafka" --version "$1" --app-version "$1" --destination "$2" >/dev/null
 {
   echo "# Three gokafka brokers, for any namespace: kubectl apply -f THIS_FILE"
-  echo "# Rendered from the Helm chart with its default values. See docs/kubernetes.md."
+  echo "# Rendered from the Helm chart with its default values. See docs/operations/kubernetes.md."
   # Versions of Helm differ in their blank lines.
   helm template gokafka "$2/gokafka-$1.tgz" --kube-version 1.35.0 | grep -v -e '^# Source: ' -e '^$'
 } >"$2/gokafka-$1-kubernetes.yaml"

@@ -1,4 +1,4 @@
-# Runs .ci/run for each change, and its long form once a week. docs/testing.md describes the steps.
+# Runs .ci/run for each change, and its long form once a week. docs/development/testing.md describes the steps.
 name: CI
 
 on:

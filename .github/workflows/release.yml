@@ -1,4 +1,4 @@
-# A tag such as v1.2.0 makes a draft release, which a maintainer then publishes. See docs/releasing.md.
+# A tag such as v1.2.0 makes a draft release, which a maintainer then publishes. See docs/development/releasing.md.
 name: Release
 
 on:

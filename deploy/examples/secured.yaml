@@ -1,5 +1,5 @@
 # Values for the chart: TLS from cert-manager, logins, a load balancer for each broker, Prometheus, and racks on a
-# Kubernetes before 1.35. docs/kubernetes.md says how to make the secrets.
+# Kubernetes before 1.35. docs/operations/kubernetes.md says how to make the secrets.
 tls:
   secretName: gokafka-tls
   usersSecretName: gokafka-users

@@ -1,4 +1,4 @@
-# docs/kubernetes.md explains these values.
+# docs/operations/kubernetes.md explains these values.
 
 # The number of brokers. Before you lower it, remove the last brokers from the cluster.
 replicas: 3
@@ -11,7 +11,7 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# Broker settings, such as "retention-time: 3d". They override the chart's own. See docs/configuration.md.
+# Broker settings, such as "retention-time: 3d". They override the chart's own. See docs/reference/configuration.md.
 config: {}
 
 storage:

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Follows docs/tutorial.md on the built image, and runs the examples for Kafka's clients.
-#   first-steps.sh [--picture]     --picture also makes docs/console.png again
+# Follows docs/start/tutorial.md on the built image, and runs the examples for Kafka's clients.
+#   first-steps.sh [--picture]     --picture also makes docs/start/console.png again
 # In the tutorial, each line of a text block must be in the output of the sh block before it; "..." stands for any text.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../../.." && pwd -P)
@@ -75,7 +75,7 @@ while IFS= read -r line <&3; do
       tr -s ' ' <out | grep -x -- "$(tr -s ' ' <<<"$line" | sed 's/\.\.\./.*/g')" >/dev/null || fail "no line '$line'"
       checked=$((checked + 1)) ;;
   esac
-done 3<"$root/docs/tutorial.md"
+done 3<"$root/docs/start/tutorial.md"
 [ $checked -gt 0 ] || fail "the tutorial has no output to check"
 port=$([ "$leader" = node2 ] && echo 8080 || echo 8081)
 (exec 4<>"/dev/tcp/127.0.0.1/$port" && printf 'GET /api/v1/groups HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n' >&4 && cat <&4) >out
@@ -93,5 +93,5 @@ done
 examples
 if [ "${1:-}" = --picture ]; then
   node "$root/distribution/src/test/console-picture.js" http://127.0.0.1:8080/ console.png
-  pngquant --force --strip --output "$root/docs/console.png" 64 console.png
+  pngquant --force --strip --output "$root/docs/start/console.png" 64 console.png
 fi

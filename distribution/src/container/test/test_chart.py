@@ -1,4 +1,4 @@
-"""Brokers with the chart's rendered command lines, environment and probes, as docs/kubernetes.md runs them."""
+"""Brokers with the chart's rendered command lines, environment and probes, as docs/operations/kubernetes.md runs them."""
 
 import json
 import shutil
@@ -134,7 +134,7 @@ class SecuredCluster(MachineTest):
         return folder
 
     def first_user(self):
-        """The secret gokafka-users by the commands of docs/kubernetes.md, and the password of admin."""
+        """The secret gokafka-users by the commands of docs/operations/kubernetes.md, and the password of admin."""
         secure, folder = self.machine.folder / "secure", self.machine.volume()
         self.machine.gokafka("secure", "init", "--out", secure)
         shutil.copyfile(secure / "users", folder / "users")

@@ -1,4 +1,4 @@
-"""The image as docs/containers.md runs it: alone, and by compose.yaml."""
+"""The image as docs/operations/containers.md runs it: alone, and by compose.yaml."""
 
 import json
 import os

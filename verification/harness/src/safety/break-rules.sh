@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Breaks the safety rules (docs/testing.md) one after the other, and sees whether the test that guards each of them notices.
+# Breaks the safety rules (docs/development/testing.md) one after the other, and sees whether the test that guards each of them notices.
 set -u
 
 usage() {

@@ -9,7 +9,7 @@
  *   <li>{@code io.gokafka.tck.transport}: the contract of a transport that has both ends.
  * </ul>
  *
- * <p>Packages are open for JUnit. {@code docs/writing-a-plugin.md} shows how a plugin uses it.
+ * <p>Packages are open for JUnit. {@code docs/development/writing-a-plugin.md} shows how a plugin uses it.
  */
 module io.gokafka.tck {
     requires transitive io.gokafka.api;

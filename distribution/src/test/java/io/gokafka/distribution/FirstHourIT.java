@@ -97,7 +97,7 @@ class FirstHourIT {
 
     @Test
     void readmeShowsTheExampleAsItIs() throws IOException {
-        String readme = Files.readString(CLONE.resolve("docs/java-client.md"));
+        String readme = Files.readString(CLONE.resolve("docs/guides/java-client.md"));
         assertTrue(readme.contains(Files.readString(EXAMPLES.resolve("SendOrders.java"))), "it differs");
     }
 

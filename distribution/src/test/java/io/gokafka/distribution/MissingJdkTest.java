@@ -37,7 +37,7 @@ class MissingJdkTest {
                 .strip();
 
         assertTrue(command.contains(expected), command);
-        assertTrue(Files.readString(Path.of("../docs/install.md")).contains("`" + command + "`"), command);
+        assertTrue(Files.readString(Path.of("../docs/start/install.md")).contains("`" + command + "`"), command);
     }
 
     @Test

@@ -41,7 +41,7 @@ class QueuesIT {
 
     @Test
     void theGuideWorksAsItIsWritten() throws Exception {
-        String guide = Files.readString(CLONE.resolve("docs/queues.md"));
+        String guide = Files.readString(CLONE.resolve("docs/guides/queues.md"));
         List<String> outputs = new ArrayList<>();
         try (TestCluster cluster = TestCluster.ofThree(directory)) {
             run(cluster, "gokafka queues create other --attempts 3 --pause 10m");

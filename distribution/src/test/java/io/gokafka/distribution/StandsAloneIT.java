@@ -38,7 +38,8 @@ class StandsAloneIT {
         }
 
         assertEquals(List.of(), dead);
-        assertTrue(Files.readString(HOME.resolve("docs/monitoring.md")).contains("](../monitoring)"));
+        assertTrue(
+                Files.readString(HOME.resolve("docs/operations/monitoring.md")).contains("](../../monitoring)"));
     }
 
     @Test

@@ -92,7 +92,7 @@ class ConsoleApiIT {
     void mistakesAreToldWithWhatToDoAndChangeNothing() throws Exception {
         String name = kafka.topic(1);
         String topic = "topics/" + name;
-        refused(404, "docs/console.md", web.api("GET", "nothing", ""));
+        refused(404, "docs/reference/http-api.md", web.api("GET", "nothing", ""));
         refused(405, "GET, POST", web.api("PUT", "topics", ""));
         refused(404, "does not exist", web.api("GET", "topics/absent/records", ""));
         refused(400, "from 0 to 0", web.api("GET", topic + "/records?from=7", ""));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Executes the commands of {@code docs/moving-from-kafka.md}, while an application follows from cluster to cluster. */
+/** Executes the commands of {@code docs/guides/moving-from-kafka.md}, while an application follows from cluster to cluster. */
 @Tag("long")
 final class FailoverGuideIT {
     private static final String REMINDERS = "reminders";
@@ -32,7 +32,7 @@ final class FailoverGuideIT {
             try (ApacheKafka apache = startKafka(folder.resolve("kafka"));
                     RegistryCluster registry = RegistryCluster.start(folder.resolve("registry"), 1)) {
                 guide = new GuideCommands(
-                        "moving-from-kafka.md",
+                        "guides/moving-from-kafka.md",
                         primary.brokers(),
                         Map.of(
                                 "kafka1:9092", apache.clients().bootstrap(),

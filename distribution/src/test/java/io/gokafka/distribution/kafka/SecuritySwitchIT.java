@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Switches a running cluster to {@code security=required} as docs/security.md says, while clients write. */
+/** Switches a running cluster to {@code security=required} as docs/operations/security.md says, while clients write. */
 @Tag("long")
 class SecuritySwitchIT {
     @TempDir

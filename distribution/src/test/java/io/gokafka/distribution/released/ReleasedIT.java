@@ -85,7 +85,7 @@ class ReleasedIT {
     /** {@code ConfigReferenceTest} keeps the page equal to the settings that a broker takes. */
     @Test
     void settingsStay() throws IOException {
-        String page = Files.readString(Image.home().resolve("docs/configuration.md"));
+        String page = Files.readString(Image.home().resolve("docs/reference/configuration.md"));
         assertStillOffered(
                 "settings.txt", DOCUMENTED_SETTING.matcher(page).results().map(row -> row.group(1)));
     }

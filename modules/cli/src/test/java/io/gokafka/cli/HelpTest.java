@@ -102,7 +102,7 @@ class HelpTest {
     private static String section(String document, String command) {
         String heading = "\n### `" + command + "`";
         int begin = document.indexOf(heading);
-        assertTrue(begin >= 0, "docs/cli.md has no section " + heading.strip());
+        assertTrue(begin >= 0, "docs/reference/cli.md has no section " + heading.strip());
         int end = document.indexOf("\n### ", begin + heading.length());
         return end < 0 ? document.substring(begin) : document.substring(begin, end);
     }
@@ -110,11 +110,11 @@ class HelpTest {
     private static Path document() {
         Path here = Path.of("").toAbsolutePath();
         for (Path folder = here; folder != null; folder = folder.getParent()) {
-            Path document = folder.resolve("docs").resolve("cli.md");
+            Path document = folder.resolve("docs/reference/cli.md");
             if (Files.exists(document)) {
                 return document;
             }
         }
-        throw new AssertionError("docs/cli.md is not found from " + here);
+        throw new AssertionError("docs/reference/cli.md is not found from " + here);
     }
 }

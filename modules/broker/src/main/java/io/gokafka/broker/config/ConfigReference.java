@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes what the keys say of themselves as documents: {@code docs/configuration.md} and the configuration file of the image. A
+ * Writes what the keys say of themselves as documents: {@code docs/reference/configuration.md} and the configuration file of the image. A
  * test keeps both equal to the keys.
  */
 public final class ConfigReference {

@@ -8,7 +8,8 @@ import java.util.Optional;
 /** Messages about names that no one declares: where one is, what it may have been meant to be, and what there is. */
 final class UnknownKeys {
     /** Stands below the last of the messages. */
-    static final String WHERE = "all settings: conf/gokafka.properties of the installation, or docs/configuration.md";
+    static final String WHERE =
+            "all settings: conf/gokafka.properties of the installation, or docs/reference/configuration.md";
 
     private static final int MOST_NAMED = 3;
 

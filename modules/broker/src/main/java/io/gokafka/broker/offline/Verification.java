@@ -74,7 +74,7 @@ public final class Verification {
     }
 
     /**
-     * A replica stores the term before it takes an entry of it (durability.md, rule 3), unless it has no vote at all: then it takes
+     * A replica stores the term before it takes an entry of it (docs/development/consensus.md#rules, rule 3), unless it has no vote at all: then it takes
      * entries, but does not vote. A vote that is older than the log has gone back in time, and could be given twice.
      */
     private static Optional<String> staleVote(LogInspection log) {

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 
 /**
  * Compacts a partition: its leader proposes what is to be compacted, and every replica does so to its own log once that is committed.
- * See {@code docs/internals.md}.
+ * See {@code docs/development/internals.md}.
  *
  * <p>Threading: safe for use by several threads.
  */

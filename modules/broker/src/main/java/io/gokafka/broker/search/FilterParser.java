@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a filter such as {@code customer.country = DE and total > 100}. {@code docs/console.md} has the syntax. For one use. */
+/** Reads a filter such as {@code customer.country = DE and total > 100}. {@code docs/guides/console.md} has the syntax. For one use. */
 final class FilterParser {
     private static final int MOST_CONDITIONS = 8;
     private static final Pattern SPACE = Pattern.compile("\\s*");

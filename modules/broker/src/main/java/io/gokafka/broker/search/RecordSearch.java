@@ -34,7 +34,7 @@ public final class RecordSearch {
      * Makes a search.
      *
      * @param search a text in any case, or a regular expression of RE2; empty finds all records
-     * @param filter conditions on JSON fields, as {@code docs/console.md} describes them; empty passes all records
+     * @param filter conditions on JSON fields, as {@code docs/guides/console.md} describes them; empty passes all records
      * @throws RequestException when the search or the filter is invalid or too long; the message says what to do
      */
     public RecordSearch(String search, boolean isRegex, Part in, String filter) {

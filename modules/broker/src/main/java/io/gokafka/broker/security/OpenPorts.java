@@ -41,7 +41,7 @@ public final class OpenPorts {
         }
         LOG.log(
                 Level.WARNING,
-                "open to everyone who reaches this machine, without TLS or a login: {0}. {1}; see docs/security.md",
+                "open to everyone who reaches this machine, without TLS or a login: {0}. {1}; see docs/operations/security.md",
                 ports,
                 mode == SecurityMode.OFF
                         ? "Secure it by: gokafka secure init --hosts HOST,..."

@@ -85,7 +85,7 @@ class ConfigReferenceTest {
 
     @Test
     void referenceSaysWhatTheKeysSay() throws IOException {
-        compare(root().resolve("docs/configuration.md"), ConfigReference.markdown(MARKDOWN, sections()));
+        compare(root().resolve("docs/reference/configuration.md"), ConfigReference.markdown(MARKDOWN, sections()));
     }
 
     @Test

@@ -104,10 +104,10 @@ class SavedFilesTest {
     @Test
     void adviceNamesOnlySettingsThatExist() throws IOException {
         Path root = Path.of("").toAbsolutePath();
-        while (!Files.exists(root.resolve("docs/configuration.md"))) {
+        while (!Files.exists(root.resolve("docs/reference/configuration.md"))) {
             root = Optional.ofNullable(root.getParent()).orElseThrow();
         }
-        String reference = Files.readString(root.resolve("docs/configuration.md"));
+        String reference = Files.readString(root.resolve("docs/reference/configuration.md"));
 
         KafkaNames.replacements().forEach(name -> assertTrue(reference.contains("| `" + name + "` |"), name));
     }

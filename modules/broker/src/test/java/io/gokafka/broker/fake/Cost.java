@@ -4,7 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.function.Supplier;
 
-/** Prints what a step costs, for the figures in docs/scaling.md. */
+/** Prints what a step costs, for the figures in docs/development/scaling.md. */
 public final class Cost {
     private static final int WARM_UP = 5;
     private static final int SAMPLES = 7;

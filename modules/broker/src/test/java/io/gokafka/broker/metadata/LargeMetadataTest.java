@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The metadata of 50 brokers and 1,000 topics with 100 partitions each. Prints figures for docs/scaling.md. */
+/** The metadata of 50 brokers and 1,000 topics with 100 partitions each. Prints figures for docs/development/scaling.md. */
 @Tag("long")
 final class LargeMetadataTest {
     private static final int TOPICS = 1_000;

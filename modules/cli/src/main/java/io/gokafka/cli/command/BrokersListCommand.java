@@ -52,7 +52,8 @@ final class BrokersListCommand implements Command {
             invocation
                     .terminal()
                     .err()
-                    .println("Secure the cluster by: gokafka secure init --hosts HOST,...  (see docs/security.md)");
+                    .println(
+                            "Secure the cluster by: gokafka secure init --hosts HOST,...  (see docs/operations/security.md)");
         }
     }
 

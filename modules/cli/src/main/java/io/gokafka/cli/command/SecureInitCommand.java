@@ -42,7 +42,7 @@ final class SecureInitCommand implements Command {
         tellStart(out, folder, HostNames.machines(all));
         out.line("\nThen:\n\n  gokafka users create billing --password-file - --command-config "
                 + folder.resolve("client.properties"));
-        out.line("\nA cluster that runs already is switched broker by broker: see docs/security.md.");
+        out.line("\nA cluster that runs already is switched broker by broker: see docs/operations/security.md.");
         return ExitCode.OK;
     }
 

@@ -1,6 +1,6 @@
 package io.gokafka.cli.error;
 
-/** How the process ends; part of the public interface, and documented in {@code docs/cli.md}. */
+/** How the process ends; part of the public interface, and documented in {@code docs/reference/cli.md}. */
 public enum ExitCode {
     OK(0, "it worked"),
     FAILED(1, "it was tried, and failed; or a broker stopped by a fault"),

@@ -15,7 +15,7 @@ final class Templates {
 
     static final String BROKER = """
             # For each broker: gokafka server --config THIS_FILE
-            # It needs broker.pem, ca.pem and users beside this file. docs/security.md explains the settings.
+            # It needs broker.pem, ca.pem and users beside this file. docs/operations/security.md explains the settings.
             security=required
             tls-certificate-file=${config-dir}/broker.pem
             tls-ca-file=${config-dir}/ca.pem

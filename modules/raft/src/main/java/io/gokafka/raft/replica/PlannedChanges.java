@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Planned changes: of the leader, and of the voters. Both are done by the leader beginning a new term: in another's favour,
  * or in its own with other voters. A change of voters begins only when an entry of the leader's term is committed, and its
- * new term is the very next one (see {@code docs/consensus.md} for why that is safe). For the group's thread.
+ * new term is the very next one (see {@code docs/development/consensus.md} for why that is safe). For the group's thread.
  */
 final class PlannedChanges {
     private static final long TRANSFER_NANOS = 3_000_000_000L;

@@ -70,6 +70,6 @@ class CompatibilityTableTest {
         while (!Files.isDirectory(folder.resolve("distribution/src/image"))) {
             folder = Optional.ofNullable(folder.getParent()).orElseThrow();
         }
-        return folder.resolve("docs/kafka-compatibility.md");
+        return folder.resolve("docs/reference/kafka-compatibility.md");
     }
 }

@@ -103,7 +103,7 @@ final class Report {
         Files.createDirectories(folder);
         StringBuilder text = new StringBuilder("# Apache Kafka and gokafka side by side\n\n");
         text.append(
-                "Written by `benchmarks/compare`; what it says and how to tune: [performance.md](../performance.md).\n\n");
+                "Written by `benchmarks/compare`; what it says and how to tune: [performance.md](../../reference/performance.md).\n\n");
         for (Figures.Ratio ratio : figures.ratios()) {
             String file = "against-" + ratio.to().toLowerCase(Locale.ROOT).replace(", ", "-") + ".svg";
             String title = ratio.of() + " against " + ratio.to() + ": how many times better";

@@ -1,4 +1,4 @@
-/** The records of share groups: sessions, locks, acknowledgements and their stored state. {@code docs/queue-internals.md} has the design. */
+/** The records of share groups: sessions, locks, acknowledgements and their stored state. {@code docs/development/queue-internals.md} has the design. */
 @NullMarked
 package io.gokafka.broker.feature.share;
 

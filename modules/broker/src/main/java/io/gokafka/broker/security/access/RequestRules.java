@@ -66,7 +66,7 @@ import io.gokafka.broker.security.audit.ChangeKind;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The rights that the kernel's requests need, as in Apache Kafka; {@code docs/security-reference.md} has them as a table. Features bring the rules of their own
+ * The rights that the kernel's requests need, as in Apache Kafka; {@code docs/reference/security.md} has them as a table. Features bring the rules of their own
  * requests.
  */
 record RequestRules(TopicRules topics, FeatureRules features) {

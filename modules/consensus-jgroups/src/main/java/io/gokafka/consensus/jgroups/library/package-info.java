@@ -1,6 +1,6 @@
 /**
  * The plugin {@code consensus=jgroups-raft}: the protocols {@code RAFT} and {@code ELECTION} of JGroups-raft run each group.
- * {@code docs/consensus-jgroups-raft.md} lists the guards, and says why each one is needed.
+ * {@code docs/development/consensus-jgroups-raft.md} lists the guards, and says why each one is needed.
  *
  * <p>Read in this order:
  *

@@ -34,7 +34,7 @@ class RollingUpgradeTest {
                 "5.5",
                 Version.major + "." + Version.minor,
                 "brokers with JGroups 5.5 close connections of brokers with another minor version (Version.isBinaryCompatible):"
-                        + " a cluster could not be upgraded broker by broker. See docs/dependencies.md");
+                        + " a cluster could not be upgraded broker by broker. See docs/development/dependencies.md");
     }
 
     /** A header says by this to which protocol it belongs. */

@@ -89,7 +89,7 @@ final class Api {
                 ? problem(
                         404,
                         ErrorCode.INVALID_REQUEST,
-                        "the API has no such path; docs/console.md lists all, such as /api/v1/topics")
+                        "the API has no such path; docs/reference/http-api.md lists all, such as /api/v1/topics")
                 : problem(405, ErrorCode.INVALID_REQUEST, "this path takes " + methods)
                         .with("Allow", methods);
     }

@@ -1,4 +1,4 @@
-/** Counts what a broker does, writes it for Prometheus, and sets how much is logged. See {@code docs/monitoring.md}. */
+/** Counts what a broker does, writes it for Prometheus, and sets how much is logged. See {@code docs/operations/monitoring.md}. */
 @NullMarked
 package io.gokafka.broker.feature.management.metrics;
 

@@ -40,7 +40,8 @@ final class RouteTable {
         if (matching.isEmpty()) {
             throw new RestError(
                     RestError.NO_ROUTE,
-                    "the schema registry has no route " + request + "; docs/schema-registry.md lists its routes");
+                    "the schema registry has no route " + request
+                            + "; docs/reference/schema-registry.md lists its routes");
         }
         return matching.stream()
                 .filter(each -> each.method().equals(method))

@@ -226,7 +226,7 @@ final class PlannerTest {
         }
     }
 
-    /** Prints the times that docs/balancing.md gives. Nothing here depends on them. */
+    /** Prints the times that docs/development/scaling.md gives. Nothing here depends on them. */
     @Test
     @Tag("long")
     void fiftyBrokersWithAHundredThousandPartitions() {

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The survey of 50 brokers and 1,000 topics with 100 partitions each. Prints figures for docs/scaling.md. */
+/** The survey of 50 brokers and 1,000 topics with 100 partitions each. Prints figures for docs/development/scaling.md. */
 @Tag("long")
 final class LargeSurveyTest {
     private static final int TOPICS = 1_000;
