@@ -24,34 +24,41 @@ class ManualLinksTest {
     /** This page lies at the top of the archive, beside a copy of the manual. */
     private static final Path IMAGE_README = ROOT.resolve("distribution/src/image/README.md");
 
-    private static final List<String> SOURCE_FOLDERS =
-            List.of("modules", "distribution", "verification", "examples", "benchmarks", ".ci");
+    private static final List<String> SOURCE_FOLDERS = List.of(
+            "modules",
+            "distribution",
+            "deploy",
+            "verification",
+            "examples",
+            "benchmarks",
+            "docs",
+            ".ci",
+            ".github",
+            ".mvn");
     private static final Set<String> GENERATED_FOLDERS = Set.of("target", "node_modules");
-    private static final Pattern SOURCE_FILE = Pattern.compile("[^.]+|.+\\.(java|proto|xml|sh|properties|yml|json|js)");
+    private static final Pattern SOURCE_FILE =
+            Pattern.compile("[^.]+|.+\\.(java|proto|xml|sh|awk|py|properties|ya?ml|tpl|txt|json|js|html|md|service|1)");
 
     private static final Pattern FENCED_CODE = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
-    private static final Pattern PAGE_IN_SOURCE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
+    private static final Pattern PAGE_IN_SOURCE = Pattern.compile(
+            "(?<![\\w/])(?:\\.\\./|root/|/usr/share/doc/gokafka/)?(docs/[\\w/-]+\\.(?:md|png)(?:#[\\w-]+)?)");
 
     @Test
     void linksOfThePagesLeadToFilesAndHeadings() throws IOException {
-        List<Link> links = new ArrayList<>(links(IMAGE_README, RELATIVE_LINK, ROOT));
-        for (Path page : pages()) {
-            links.addAll(links(page, RELATIVE_LINK, page.resolveSibling("")));
+        List<Link> links = new ArrayList<>();
+        for (Path page : pages(sources())) {
+            links.addAll(links(page, RELATIVE_LINK, page.equals(IMAGE_README) ? ROOT : page.resolveSibling("")));
         }
         assertNoneBroken(links);
     }
 
     @Test
     void pagesThatTheSourcesNameExist() throws IOException {
-        List<Link> links = new ArrayList<>(links(ROOT.resolve("pom.xml"), PAGE_IN_SOURCE, ROOT));
-        for (String folder : SOURCE_FOLDERS) {
-            for (Path file : filesBelow(ROOT.resolve(folder))) {
-                if (SOURCE_FILE.matcher(name(file)).matches()) {
-                    links.addAll(links(file, PAGE_IN_SOURCE, ROOT));
-                }
-            }
+        List<Link> links = new ArrayList<>();
+        for (Path file : sources()) {
+            links.addAll(links(file, PAGE_IN_SOURCE, ROOT));
         }
         assertNoneBroken(links);
     }
@@ -62,7 +69,7 @@ class ManualLinksTest {
         List<Path> listed =
                 links(index, RELATIVE_LINK, DOCS).stream().map(Link::file).toList();
 
-        List<Path> unlisted = pagesIn(DOCS).stream()
+        List<Path> unlisted = pages(filesBelow(DOCS)).stream()
                 .filter(page -> !page.equals(index) && !listed.contains(page))
                 .toList();
 
@@ -114,13 +121,20 @@ class ManualLinksTest {
                 .toList();
     }
 
-    private static List<Path> pages() throws IOException {
-        return Stream.concat(pagesIn(ROOT).stream(), filesBelow(DOCS).stream().filter(ManualLinksTest::isPage))
+    /** The text files of the repository. Other folders at its root may hold the data of a developer's brokers. */
+    private static List<Path> sources() throws IOException {
+        List<Path> files = new ArrayList<>(entries(ROOT));
+        for (String folder : SOURCE_FOLDERS) {
+            files.addAll(filesBelow(ROOT.resolve(folder)));
+        }
+        return files.stream()
+                .filter(file -> Files.isRegularFile(file)
+                        && SOURCE_FILE.matcher(name(file)).matches())
                 .toList();
     }
 
-    private static List<Path> pagesIn(Path folder) throws IOException {
-        return entries(folder).stream().filter(ManualLinksTest::isPage).toList();
+    private static List<Path> pages(List<Path> files) {
+        return files.stream().filter(ManualLinksTest::isPage).toList();
     }
 
     private static List<Path> filesBelow(Path folder) throws IOException {
