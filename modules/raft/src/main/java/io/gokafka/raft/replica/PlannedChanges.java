@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Leadership transfers and changes of voters. For both, the leader begins a new term: in favour of a successor, or for itself with other voters. A
- * change of voters begins only after an entry of the leader's term is committed, and uses the very next term ({@code docs/consensus.md} says why that
+ * change of voters begins only after an entry of the leader's term is committed, and uses the very next term ({@code docs/development/consensus.md} says why that
  * is safe). For the group's thread.
  */
 final class PlannedChanges {
