@@ -1,8 +1,8 @@
 /**
  * The command line: it starts brokers, and uses them through the client.
  *
- * <p>A command is a class of {@code io.gokafka.cli.command} with annotated fields, which JCommander sets by reflection; therefore that
- * package, and no other, is open to it. Transports are plugins: nothing here depends on one.
+ * <p>A command is a class below {@code io.gokafka.cli.command} with annotated fields, which JCommander sets by reflection; therefore
+ * those packages, and no others, are open to JCommander. Transports are plugins: nothing here depends on one.
  */
 module io.gokafka.cli {
     requires com.google.gson;
@@ -16,6 +16,30 @@ module io.gokafka.cli {
     requires static org.jspecify;
 
     opens io.gokafka.cli.command to
+            jcommander;
+    opens io.gokafka.cli.command.brokers to
+            jcommander;
+    opens io.gokafka.cli.command.groups to
+            jcommander;
+    opens io.gokafka.cli.command.links to
+            jcommander;
+    opens io.gokafka.cli.command.queues to
+            jcommander;
+    opens io.gokafka.cli.command.records to
+            jcommander;
+    opens io.gokafka.cli.command.schemas to
+            jcommander;
+    opens io.gokafka.cli.command.security to
+            jcommander;
+    opens io.gokafka.cli.command.server to
+            jcommander;
+    opens io.gokafka.cli.command.shared to
+            jcommander;
+    opens io.gokafka.cli.command.storage to
+            jcommander;
+    opens io.gokafka.cli.command.topics to
+            jcommander;
+    opens io.gokafka.cli.command.transactions to
             jcommander;
 
     // The JDK makes the log manager by its name.

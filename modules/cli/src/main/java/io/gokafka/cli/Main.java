@@ -1,7 +1,7 @@
 package io.gokafka.cli;
 
-import io.gokafka.cli.command.Connector;
-import io.gokafka.cli.command.PluginConnector;
+import io.gokafka.cli.command.shared.Connector;
+import io.gokafka.cli.command.shared.PluginConnector;
 import io.gokafka.cli.io.Arguments;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.Terminal;

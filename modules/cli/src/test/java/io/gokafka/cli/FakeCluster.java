@@ -37,7 +37,7 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.ClientTransportProvider;
-import io.gokafka.cli.command.Connector;
+import io.gokafka.cli.command.shared.Connector;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import java.nio.ByteBuffer;

@@ -11,7 +11,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.api.schema.SchemaFormats;
-import io.gokafka.cli.command.Connector;
+import io.gokafka.cli.command.shared.Connector;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.gokafka.cli;
 
-import io.gokafka.cli.command.Connector;
+import io.gokafka.cli.command.shared.Connector;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.Terminal;
 import java.io.ByteArrayInputStream;

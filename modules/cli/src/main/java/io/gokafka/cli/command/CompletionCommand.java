@@ -1,5 +1,7 @@
 package io.gokafka.cli.command;
 
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.completion.Entry;
 import io.gokafka.cli.completion.Shell;
 import io.gokafka.cli.error.CliException;

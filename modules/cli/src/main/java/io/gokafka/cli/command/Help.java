@@ -3,6 +3,7 @@ package io.gokafka.cli.command;
 import io.gokafka.cli.args.Binder;
 import io.gokafka.cli.args.Flag;
 import io.gokafka.cli.args.Habits;
+import io.gokafka.cli.command.shared.CommonOptions;
 import io.gokafka.cli.error.ExitCode;
 import java.util.Arrays;
 import java.util.List;

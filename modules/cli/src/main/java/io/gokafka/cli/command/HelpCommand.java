@@ -1,6 +1,8 @@
 package io.gokafka.cli.command;
 
 import io.gokafka.cli.args.Suggestions;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import java.util.List;

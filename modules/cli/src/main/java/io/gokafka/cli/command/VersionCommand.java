@@ -1,6 +1,9 @@
 package io.gokafka.cli.command;
 
 import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 
 /** Shows the version. */

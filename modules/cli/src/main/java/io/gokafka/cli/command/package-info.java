@@ -1,4 +1,4 @@
-/** The commands, one class each, and the options that they share. */
+/** The list of all commands, with help, completion and aliases. Each subpackage has the commands of one noun, one class each. */
 @NullMarked
 package io.gokafka.cli.command;
 

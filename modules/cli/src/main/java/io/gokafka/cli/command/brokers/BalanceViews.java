@@ -1,0 +1,105 @@
+package io.gokafka.cli.command.brokers;
+
+import io.gokafka.api.request.DescribeBalance;
+import io.gokafka.api.request.DescribeBalance.Work;
+import io.gokafka.cli.command.topics.TopicViews;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import java.time.Duration;
+import java.util.Locale;
+
+/** The state of balance and repair, and a plan, as text and as JSON. */
+final class BalanceViews {
+    private BalanceViews() {}
+
+    /** One line, such as "balancing: 12 moves (1.2 GB) and 3 leader changes left, about 2m 10s". */
+    static String summary(DescribeBalance.Result balance) {
+        Work left = balance.left();
+        if (left.moves() + left.leaderChanges() == 0) {
+            return balance.activity();
+        }
+        return balance.activity() + ": " + work(left) + " left"
+                + (left.secondsLeft().isEmpty()
+                        ? ""
+                        : ", about "
+                                + Amounts.span(
+                                        Duration.ofSeconds(left.secondsLeft().getAsLong())));
+    }
+
+    static String text(DescribeBalance.Result balance) {
+        return "Balance: " + summary(balance)
+                + "\nPinned:  " + Amounts.plural(balance.pinned(), "partition")
+                + (balance.drained().isEmpty() ? "" : "\nDrained: " + TopicViews.joined(balance.drained()))
+                + (balance.lost().isEmpty() ? "" : "\nLost:    " + TopicViews.joined(balance.lost()))
+                + (balance.attention().isEmpty()
+                        ? ""
+                        : "\nNeeds attention:\n- " + String.join("\n- ", balance.attention()));
+    }
+
+    static String plan(DescribeBalance.Result plan) {
+        Work work = plan.left();
+        String pinned = plan.pinned() == 0
+                ? ""
+                : "\nBalance leaves " + Amounts.plural(plan.pinned(), "pinned partition") + " alone.";
+        int steps = work.moves() + work.leaderChanges();
+        if (steps == 0) {
+            return "Nothing to move." + pinned;
+        }
+        Table table = Table.of("PARTITION", "FROM", "TO", "COPIES", "REASON");
+        plan.steps()
+                .forEach(step -> table.row(
+                        step.partition(),
+                        TopicViews.joined(step.from()),
+                        TopicViews.joined(step.to()),
+                        Amounts.bytes(step.bytes()),
+                        lower(step.reason())));
+        int unlisted = steps - plan.steps().size();
+        return table.render()
+                + (unlisted > 0 ? "and " + Amounts.count(unlisted) + " more\n" : "")
+                + "\nPlan: " + work(work) + ". This dry run has changed nothing."
+                + pinned
+                + (plan.mode() == DescribeBalance.Mode.ON
+                        ? ""
+                        : "\nBalance is " + plan.activity() + ". 'gokafka brokers balance --start' starts it.");
+    }
+
+    private static String work(Work work) {
+        return Amounts.plural(work.moves(), "move") + " (" + Amounts.bytes(work.bytes()) + ") and "
+                + Amounts.plural(work.leaderChanges(), "leader change");
+    }
+
+    private static String lower(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    static void json(JsonWriter json, DescribeBalance.Result balance) {
+        Work left = balance.left();
+        json.object()
+                .field("mode", lower(balance.mode()))
+                .field("activity", balance.activity())
+                .name("atRest")
+                .value(balance.isAtRest())
+                .name("repairBlocked")
+                .value(balance.isRepairBlocked())
+                .strings("attention", balance.attention())
+                .strings("drained", balance.drained())
+                .strings("lost", balance.lost())
+                .field("pinned", balance.pinned())
+                .field("moves", left.moves())
+                .field("leaderChanges", left.leaderChanges())
+                .field("bytes", left.bytes());
+        left.secondsLeft().ifPresent(seconds -> json.field("secondsLeft", seconds));
+        json.name("steps").array();
+        balance.steps()
+                .forEach(step -> json.object()
+                        .field("topic", step.partition().topic())
+                        .field("partition", step.partition().partition())
+                        .strings("from", step.from())
+                        .strings("to", step.to())
+                        .field("bytes", step.bytes())
+                        .field("reason", lower(step.reason()))
+                        .endObject());
+        json.endArray().endObject();
+    }
+}

@@ -1,0 +1,70 @@
+package io.gokafka.cli.command.brokers;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.AlterTopicConfig.Change;
+import io.gokafka.api.request.AlterTopicConfig.Operation;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.cli.command.shared.BrokerIds;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.shared.SettingOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+import java.util.Optional;
+
+/** Changes settings of all running brokers, or of one. */
+public final class BrokersAlterCommand implements Command {
+    @ParametersDelegate
+    private final SettingOptions settings = new SettingOptions();
+
+    @Parameter(names = "--dry-run", order = 3, description = "Only check the changes")
+    private boolean dryRun;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        Optional<BrokerId> broker = BrokerIds.optionalId(invocation);
+        List<Change> changes = settings.changes();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<DescribeConfig.Entry> known = client.brokers().settings(Optional.empty());
+            changes.forEach(change -> check(invocation, change, known));
+            client.brokers().alterSettings(broker, changes, dryRun);
+        }
+        output.showLine(
+                invocation.out(),
+                (dryRun ? "would alter " : "altered ")
+                        + broker.map(id -> "broker " + id).orElse("the settings of the cluster"),
+                json -> json.object()
+                        .field("broker", broker.map(BrokerId::value).orElse(null))
+                        .name("altered")
+                        .value(!dryRun)
+                        .endObject());
+        return ExitCode.OK;
+    }
+
+    /** Brokers accept the deletion of any name, and settings without an effect, for the sake of Kafka's tools. */
+    private static void check(Invocation invocation, Change change, List<DescribeConfig.Entry> known) {
+        Optional<DescribeConfig.Entry> setting =
+                known.stream().filter(each -> each.name().equals(change.name())).findFirst();
+        if (change.operation() == Operation.DELETE && setting.isEmpty()) {
+            throw CliException.failed(
+                    "there is no setting '" + change.name() + "'; 'gokafka brokers settings' lists all");
+        }
+        if (change.operation() == Operation.SET
+                && setting.filter(each -> each.documentation().startsWith(DescribeConfig.Entry.NO_EFFECT))
+                        .isPresent()) {
+            invocation.terminal().err().println("warning: " + change.name() + " has no effect in gokafka");
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.gokafka.cli.command.brokers;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.DescribeBalance;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.Balance;
+import io.gokafka.client.GokafkaClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Shows, starts or pauses balance and repair, and pins partitions. */
+public final class BrokersBalanceCommand implements Command {
+    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration LEADERS_FOLLOW = Duration.ofSeconds(15);
+    private static final Duration REPORT = Duration.ofSeconds(5);
+
+    @Parameter(names = "--dry-run", order = 1, description = "Show the plan and its bytes; move nothing")
+    private boolean dryRun;
+
+    @Parameter(names = "--start", order = 2, description = "Start balance and repair, after an upgrade or a pause")
+    private boolean start;
+
+    @Parameter(names = "--pause", order = 3, description = "Pause balance and repair; moves in progress go on")
+    private boolean pause;
+
+    @Parameter(names = "--pin", order = 4, placeholder = "TOPIC", description = "Keep balance away from this topic")
+    private @Nullable String pin;
+
+    @Parameter(names = "--unpin", order = 5, placeholder = "TOPIC", description = "Hand this topic back to balance")
+    private @Nullable String unpin;
+
+    @Parameter(names = "--partition", order = 6, placeholder = "N", description = "Pin or unpin only this partition")
+    private @Nullable Integer partition;
+
+    @Parameter(names = "--wait", order = 7, description = "Show the progress until balance is at rest")
+    private boolean waits;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws InterruptedException {
+        invocation.plain().end();
+        checkFlags();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            Balance balance = client.balance();
+            change(balance);
+            DescribeBalance.Result state =
+                    dryRun ? balance.dryRun() : waits ? awaitRest(balance, invocation) : balance.describe();
+            if (waits) {
+                awaitLeaders(client);
+            }
+            output.showLine(
+                    invocation.out(),
+                    dryRun ? BalanceViews.plan(state) : BalanceViews.text(state),
+                    json -> BalanceViews.json(json, state));
+        }
+        return ExitCode.OK;
+    }
+
+    private void checkFlags() {
+        if (Stream.of(dryRun, start, pause, pin != null, unpin != null)
+                        .filter(given -> given)
+                        .count()
+                > 1) {
+            throw CliException.usage("--dry-run, --start, --pause, --pin and --unpin exclude each other");
+        }
+        if (partition != null && pin == null && unpin == null) {
+            throw CliException.usage("--partition needs --pin TOPIC or --unpin TOPIC");
+        }
+        if (waits && (dryRun || pause)) {
+            throw CliException.usage("--wait cannot go with --dry-run or --pause, which start no moves");
+        }
+    }
+
+    private void change(Balance balance) {
+        List<Integer> partitions = partition == null ? List.of() : List.of(partition);
+        if (start) {
+            balance.start();
+        } else if (pause) {
+            balance.pause();
+        } else if (pin != null) {
+            balance.pin(pin, partitions);
+        } else if (unpin != null) {
+            balance.unpin(unpin, partitions);
+        }
+    }
+
+    /** Leadership follows the preferred leaders some seconds later, or never if the brokers' settings say so. */
+    private static void awaitLeaders(GokafkaClient client) throws InterruptedException {
+        long deadline = System.nanoTime() + LEADERS_FOLLOW.toNanos();
+        while (System.nanoTime() - deadline < 0
+                && client.brokers().cluster().topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .anyMatch(BrokersBalanceCommand::awaitsPreferredLeader)) {
+            Thread.sleep(LOOK);
+        }
+    }
+
+    private static boolean awaitsPreferredLeader(Metadata.Partition partition) {
+        return partition.replicas().stream()
+                .limit(1)
+                .anyMatch(preferred -> partition.available().contains(preferred)
+                        && !partition.leader().equals(Optional.of(preferred)));
+    }
+
+    /** Ends with an error where only an operator can bring the rest about. */
+    private static DescribeBalance.Result awaitRest(Balance balance, Invocation invocation)
+            throws InterruptedException {
+        for (long looks = 0; ; looks++) {
+            DescribeBalance.Result state = balance.describe();
+            if (state.isAtRest()) {
+                return state;
+            }
+            if (state.mode() != DescribeBalance.Mode.ON) {
+                throw CliException.failed("balance is " + state.activity() + "; add --start");
+            }
+            if (!state.drained().isEmpty()) {
+                throw CliException.failed("balance waits while a broker is drained; run 'gokafka brokers drain "
+                        + state.drained().getFirst() + " --cancel'");
+            }
+            if (looks % REPORT.dividedBy(LOOK) == 0) {
+                invocation.terminal().err().println(BalanceViews.summary(state));
+                state.attention().forEach(invocation.terminal().err()::println);
+            }
+            Thread.sleep(LOOK);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.gokafka.cli.command.brokers;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.cli.command.shared.BrokerIds;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.client.GokafkaClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Drains a broker and waits until it has handed over its leadership, or ends the drain. */
+public final class BrokersDrainCommand implements Command {
+    private static final Duration LOOK = Duration.ofMillis(250);
+
+    /** The command gives up when no leader has moved for so long. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @Parameter(names = "--cancel", order = 1, description = "End the drain: leadership returns to the broker")
+    private boolean cancel;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    /**
+     * What a broker leads.
+     *
+     * @param movable the groups that have another voter, the metadata's group included
+     * @param alone the partitions without another replica
+     */
+    private record Led(long movable, long alone) {
+        static Led by(BrokerId id, Metadata.Result cluster) {
+            boolean isAlive = cluster.brokers().stream()
+                    .filter(BrokerInfo::alive)
+                    .anyMatch(broker -> broker.id().equals(id));
+            List<Metadata.Partition> partitions = cluster.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .filter(partition -> partition.leader().equals(Optional.of(id)))
+                    .toList();
+            long alone = partitions.stream()
+                    .filter(partition -> partition.replicas().size() == 1)
+                    .count();
+            boolean leadsMetadata = isAlive
+                    && cluster.metadataLeader().equals(Optional.of(id))
+                    && cluster.metadataVoters().size() > 1;
+            return new Led(partitions.size() - alone + (leadsMetadata ? 1 : 0), alone);
+        }
+    }
+
+    @Override
+    public ExitCode run(Invocation invocation) throws InterruptedException {
+        BrokerId id = BrokerIds.id(invocation);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            if (cancel) {
+                client.balance().cancelDrain(id);
+                output.showLine(
+                        invocation.out(),
+                        "ended the drain of broker " + id,
+                        json -> json.object().field("undrained", id.value()).endObject());
+            } else {
+                client.balance().drain(id);
+                show(invocation, id, awaitHandover(client, id).alone());
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private static Led awaitHandover(GokafkaClient client, BrokerId id) throws InterruptedException {
+        long fewest = Long.MAX_VALUE;
+        long deadline = 0;
+        while (true) {
+            Led led = Led.by(id, client.brokers().cluster());
+            if (led.movable() == 0) {
+                return led;
+            }
+            if (led.movable() < fewest) {
+                fewest = led.movable();
+                deadline = System.nanoTime() + PATIENCE.toNanos();
+            } else if (System.nanoTime() - deadline > 0) {
+                throw CliException.failed("broker " + id + " is drained, but still leads "
+                        + Amounts.plural(led.movable(), "partition") + ". Their other replicas are down, drained or"
+                        + " behind: see 'gokafka status' before you stop the broker");
+            }
+            Thread.sleep(LOOK);
+        }
+    }
+
+    private void show(Invocation invocation, BrokerId id, long alone) {
+        output.showLine(
+                invocation.out(),
+                "drained broker " + id + "; after its maintenance, run 'gokafka brokers drain " + id + " --cancel'"
+                        + (alone == 0
+                                ? ""
+                                : "\nIt has the only replica of " + Amounts.plural(alone, "partition")
+                                        + ", which will be offline while it is down."),
+                json -> json.object()
+                        .field("drained", id.value())
+                        .field("onlyReplicas", alone)
+                        .endObject());
+    }
+}

@@ -1,0 +1,160 @@
+package io.gokafka.cli.command.brokers;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.DescribeBroker;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists the brokers. */
+public final class BrokersListCommand implements Command {
+    /** One that hangs must not hold up the list. */
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            Metadata.Result cluster = client.brokers().cluster();
+            FeatureLevels levels = new FeatureLevels(client.brokers().describeAll(PATIENCE));
+            output.show(invocation.out(), () -> table(cluster, levels), json -> json(json, cluster, levels));
+            warnOfOpenPorts(invocation, levels.brokers());
+            noteHold(invocation, levels);
+        }
+        return ExitCode.OK;
+    }
+
+    /** On standard error, so that scripts which read the table go on working. */
+    private static void warnOfOpenPorts(Invocation invocation, List<DescribeBroker.Result> brokers) {
+        List<DescribeBroker.Result> open =
+                brokers.stream().filter(broker -> !broker.openPorts().isEmpty()).toList();
+        invocation.out().flush();
+        open.forEach(broker -> invocation
+                .terminal()
+                .err()
+                .println(Texts.printable("warning: " + broker.info().id()
+                        + " is open to everyone who reaches it, without TLS or a login: "
+                        + String.join(", ", broker.openPorts()))));
+        if (!open.isEmpty()) {
+            invocation
+                    .terminal()
+                    .err()
+                    .println("Secure the cluster by: gokafka secure init --hosts HOST,...  (see docs/security.md)");
+        }
+    }
+
+    private static void noteHold(Invocation invocation, FeatureLevels levels) {
+        if (!levels.holders().isEmpty()) {
+            invocation
+                    .terminal()
+                    .err()
+                    .println("note: hold-feature-level is set on " + String.join(", ", levels.holders())
+                            + ", so only 'gokafka brokers raise-level' raises the feature level"
+                            + (levels.holders().size() < levels.brokers().size()
+                                    ? ". Give each upgraded broker the setting: the hold ends with the last broker that has it"
+                                    : ""));
+        }
+    }
+
+    private static Table table(Metadata.Result cluster, FeatureLevels levels) {
+        List<String> headings =
+                new ArrayList<>(List.of("ID", "NUMBER", "ALIVE", "LEAVING", "METADATA", "LEADS", "REPLICAS"));
+        if (levels.areTold()) {
+            headings.addAll(List.of("LEVEL", "KNOWS"));
+        }
+        if (hasRacks(cluster)) {
+            headings.add("RACK");
+        }
+        headings.add("ADDRESSES");
+        Table table = Table.of(headings.toArray(String[]::new));
+        cluster.brokers().forEach(b -> table.row(cells(cluster, levels, b)));
+        return table;
+    }
+
+    private static Object[] cells(Metadata.Result cluster, FeatureLevels levels, BrokerInfo broker) {
+        List<Object> cells = new ArrayList<>(List.of(
+                broker.id(),
+                broker.number(),
+                broker.alive() ? "yes" : "no",
+                broker.leaving() ? "yes" : "no",
+                role(cluster, broker),
+                leads(cluster, broker),
+                replicas(cluster, broker)));
+        if (levels.areTold()) {
+            cells.add(levels.used());
+            cells.add(levels.known(broker.id()).map(String::valueOf).orElse(""));
+        }
+        if (hasRacks(cluster)) {
+            cells.add(broker.rack().orElse(""));
+        }
+        cells.add(BrokerViews.addresses(broker));
+        return cells.toArray();
+    }
+
+    private static void json(JsonWriter json, Metadata.Result cluster, FeatureLevels levels) {
+        json.object()
+                .field("clusterId", cluster.clusterId())
+                .field("featureLevel", levels.used())
+                .name("brokers")
+                .array();
+        for (BrokerInfo broker : cluster.brokers()) {
+            json.object();
+            BrokerViews.fields(json, broker);
+            json.field("metadata", role(cluster, broker))
+                    .field("leads", leads(cluster, broker))
+                    .field("replicas", replicas(cluster, broker));
+            levels.known(broker.id()).ifPresent(level -> json.field("knownFeatureLevel", level));
+            if (levels.holders().contains(broker.id().value())) {
+                json.name("holdsFeatureLevel").value(true);
+            }
+            levels.brokers().stream()
+                    .filter(told -> told.info().id().equals(broker.id())
+                            && !told.openPorts().isEmpty())
+                    .forEach(told -> json.strings("openPorts", told.openPorts()));
+            json.endObject();
+        }
+        json.endArray().endObject();
+    }
+
+    private static String role(Metadata.Result cluster, BrokerInfo broker) {
+        if (cluster.metadataLeader().filter(broker.id()::equals).isPresent()) {
+            return "leader";
+        }
+        return cluster.metadataVoters().contains(broker.id()) ? "voter" : "observer";
+    }
+
+    private static long leads(Metadata.Result cluster, BrokerInfo broker) {
+        return cluster.topics().stream()
+                .flatMap(t -> t.partitions().stream())
+                .filter(p -> p.leader().filter(broker.id()::equals).isPresent())
+                .count();
+    }
+
+    private static long replicas(Metadata.Result cluster, BrokerInfo broker) {
+        return cluster.topics().stream()
+                .flatMap(t -> t.partitions().stream())
+                .filter(p -> p.replicas().contains(broker.id()))
+                .count();
+    }
+
+    private static boolean hasRacks(Metadata.Result cluster) {
+        return cluster.brokers().stream().anyMatch(broker -> broker.rack().isPresent());
+    }
+}

@@ -1,0 +1,50 @@
+package io.gokafka.cli.command.brokers;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.cli.command.shared.BrokerIds;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** {@code brokers log-level}. */
+public final class BrokersLogLevelCommand implements Command {
+    @Parameter(
+            names = "--logger",
+            order = 1,
+            placeholder = "NAME",
+            description =
+                    "The package or class, as io.gokafka.raft (default: root). LEVEL is error, warn, info, debug, trace or default")
+    private String logger = "root";
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        BrokerId id = BrokerIds.named(invocation.plain().required("ID"));
+        String level = invocation.plain().next();
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            Map<String, String> levels =
+                    new TreeMap<>(client.brokers().logLevels(id, level == null ? Map.of() : Map.of(logger, level)));
+            Table table = Table.of("LOGGER", "LEVEL");
+            levels.forEach(table::row);
+            output.show(invocation.out(), () -> table, json -> {
+                levels.forEach(json.object()::field);
+                json.endObject();
+            });
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,64 @@
+package io.gokafka.cli.command.brokers;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.RaiseFeatureLevel;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** {@code brokers raise-level}: ends the time in which an upgrade can be rolled back. */
+public final class BrokersRaiseLevelCommand implements Command {
+    @Parameter(names = "--dry-run", order = 1, description = "Only check that every broker knows the level")
+    private boolean dryRun;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        OptionalInt level = parse(invocation.plain().next());
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            RaiseFeatureLevel.Result result = client.brokers().raiseFeatureLevel(level, dryRun);
+            output.showLine(
+                    invocation.out(),
+                    sentence(result),
+                    json -> json.object()
+                            .field("previousLevel", result.previousLevel())
+                            .field("featureLevel", result.level())
+                            .name("dryRun")
+                            .value(dryRun)
+                            .endObject());
+        }
+        return ExitCode.OK;
+    }
+
+    private static OptionalInt parse(@Nullable String text) {
+        if (text == null) {
+            return OptionalInt.empty();
+        }
+        if (!text.matches("[0-9]{1,9}")) {
+            throw CliException.usage(
+                    "LEVEL is a whole number, not '" + text + "'; 'gokafka brokers list' shows the levels");
+        }
+        return OptionalInt.of(Integer.parseInt(text));
+    }
+
+    private String sentence(RaiseFeatureLevel.Result result) {
+        if (result.level() == result.previousLevel()) {
+            return "the cluster uses feature level " + result.level() + " already";
+        }
+        return (dryRun ? "would raise" : "raised") + " the feature level from " + result.previousLevel() + " to "
+                + result.level();
+    }
+}

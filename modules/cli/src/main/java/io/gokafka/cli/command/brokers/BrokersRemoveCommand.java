@@ -1,0 +1,79 @@
+package io.gokafka.cli.command.brokers;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.cli.command.shared.BrokerIds;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.MajorityHint;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.topics.MoveProgress;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.OperationTimeoutException;
+import java.time.Duration;
+
+/** Takes a broker out of the cluster, or gives that up. */
+public final class BrokersRemoveCommand implements Command {
+    /** Its replicas are copied to other brokers first. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    @Parameter(names = "--cancel", order = 1, description = "Cancel an unfinished removal: the broker stays")
+    private boolean cancel;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        BrokerId id = BrokerIds.id(invocation);
+        if (cancel) {
+            keep(invocation, id);
+        } else {
+            remove(invocation, id);
+        }
+        return ExitCode.OK;
+    }
+
+    private void remove(Invocation invocation, BrokerId id) {
+        try (GokafkaClient client = connection.connect(invocation, PATIENCE);
+                MoveProgress progress = new MoveProgress(client, invocation.terminal(), _ -> true)) {
+            MajorityHint.of(client.brokers().cluster())
+                    .ifPresent(why -> invocation.terminal().err().println("warning: the removal waits: " + why));
+            removeWhileMoving(client, id, progress);
+        }
+        output.showLine(
+                invocation.out(),
+                "removed broker " + id,
+                json -> json.object().field("removed", id.value()).endObject());
+    }
+
+    /** Throttled moves can take hours. Without {@code --timeout}, the command gives up only when they stand still. */
+    private void removeWhileMoving(GokafkaClient client, BrokerId id, MoveProgress progress) {
+        while (true) {
+            try {
+                client.brokers().remove(id);
+                return;
+            } catch (OperationTimeoutException e) {
+                if (connection.timeout().isPresent() || !progress.takeAdvance()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void keep(Invocation invocation, BrokerId id) {
+        try (GokafkaClient client = connection.connect(invocation)) {
+            client.brokers().cancelRemoval(id);
+        }
+        output.showLine(
+                invocation.out(),
+                "gave up the removal of broker " + id,
+                json -> json.object().field("kept", id.value()).endObject());
+    }
+}

@@ -1,0 +1,37 @@
+package io.gokafka.cli.command.brokers;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.cli.command.shared.BrokerIds;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.shared.SettingViews;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows the settings that can change while brokers run. */
+public final class BrokersSettingsCommand implements Command {
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        Optional<BrokerId> broker = BrokerIds.optionalId(invocation);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<DescribeConfig.Entry> settings = client.brokers().settings(broker);
+            output.show(
+                    invocation.out(),
+                    () -> SettingViews.table(settings),
+                    json -> SettingViews.json(json, settings));
+        }
+        return ExitCode.OK;
+    }
+}

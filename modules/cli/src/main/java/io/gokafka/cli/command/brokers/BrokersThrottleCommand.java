@@ -1,0 +1,147 @@
+package io.gokafka.cli.command.brokers;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.config.Quantities;
+import io.gokafka.api.request.AlterThrottle;
+import io.gokafka.api.request.DescribeThrottles;
+import io.gokafka.cli.command.shared.BrokerIds;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code brokers throttle}: shows or changes how fast brokers copy partitions to new replicas. */
+public final class BrokersThrottleCommand implements Command {
+    private static final long USUAL_RATE = 32 << 20;
+
+    @Parameter(
+            names = "--rate",
+            order = 1,
+            placeholder = "RATE",
+            description =
+                    "Bytes a second for sending and for receiving, as 100MiB; unlimited; or default, which removes the rate")
+    private @Nullable String rate;
+
+    @Parameter(names = "--send", order = 2, placeholder = "RATE", description = "Only the rate for sending")
+    private @Nullable String send;
+
+    @Parameter(names = "--receive", order = 3, placeholder = "RATE", description = "Only the rate for receiving")
+    private @Nullable String receive;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        Optional<BrokerId> broker =
+                Optional.ofNullable(invocation.plain().next()).map(BrokerIds::named);
+        invocation.plain().end();
+        if (rate != null && (send != null || receive != null)) {
+            throw CliException.usage("--rate sets both rates; write --send and --receive to set them apart");
+        }
+        OptionalLong sendRate = rate == null ? parse("--send", send) : parse("--rate", rate);
+        OptionalLong receiveRate = rate == null ? parse("--receive", receive) : sendRate;
+        try (GokafkaClient client = connection.connect(invocation)) {
+            if (sendRate.isPresent() || receiveRate.isPresent()) {
+                client.brokers().throttle(broker, sendRate, receiveRate);
+            } else if (broker.isPresent()
+                    && client.brokers().list().stream()
+                            .noneMatch(each -> each.id().equals(broker.get()))) {
+                throw CliException.failed("there is no broker '" + broker.get() + "'; see 'gokafka brokers list'");
+            }
+            DescribeThrottles.Result rates = client.brokers().throttles();
+            List<Optional<BrokerId>> rows = broker.isPresent() ? List.of(broker) : rows(rates);
+            output.show(invocation.out(), () -> table(rates, rows), json -> json(json, rates, rows));
+        }
+        return ExitCode.OK;
+    }
+
+    private static OptionalLong parse(String flag, @Nullable String text) {
+        try {
+            return switch (text) {
+                case null -> OptionalLong.empty();
+                case "default" -> OptionalLong.of(AlterThrottle.REMOVE);
+                case "unlimited" -> OptionalLong.of(Long.MAX_VALUE);
+                default -> OptionalLong.of(positive(Quantities.bytes(text.replaceFirst("/s$", ""), USUAL_RATE)));
+            };
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw CliException.usage(flag + ": " + e.getMessage() + "; 'unlimited' and 'default' are allowed too");
+        }
+    }
+
+    /** People mean "no limit" by 0 as often as "stop". */
+    private static long positive(long bytes) {
+        if (bytes < 1) {
+            throw new IllegalArgumentException("a rate is 1 byte a second or more, not " + bytes);
+        }
+        return bytes;
+    }
+
+    /** The cluster, then the brokers with rates of their own. */
+    private static List<Optional<BrokerId>> rows(DescribeThrottles.Result rates) {
+        return Stream.concat(
+                        Stream.of(Optional.<BrokerId>empty()),
+                        rates.throttles().stream()
+                                .flatMap(each -> each.broker().stream())
+                                .sorted()
+                                .map(Optional::of))
+                .toList();
+    }
+
+    private static Table table(DescribeThrottles.Result rates, List<Optional<BrokerId>> rows) {
+        Table table = Table.of("BROKER", "SEND", "RECEIVE", "SOURCE");
+        for (Optional<BrokerId> row : rows) {
+            table.row(
+                    row.map(BrokerId::value).orElse("(default)"),
+                    text(rates.send(row)),
+                    text(rates.receive(row)),
+                    source(rates, row));
+        }
+        return table;
+    }
+
+    private static void json(JsonWriter json, DescribeThrottles.Result rates, List<Optional<BrokerId>> rows) {
+        json.array();
+        for (Optional<BrokerId> row : rows) {
+            json.object()
+                    .field("broker", row.map(BrokerId::value).orElse(null))
+                    .field("send", rates.send(row))
+                    .field("receive", rates.receive(row))
+                    .field("source", source(rates, row))
+                    .endObject();
+        }
+        json.endArray();
+    }
+
+    private static String source(DescribeThrottles.Result rates, Optional<BrokerId> broker) {
+        if (broker.isPresent() && rates.throttles().contains(rates.setFor(broker))) {
+            return "broker";
+        }
+        if (rates.throttles().contains(rates.setFor(Optional.empty()))) {
+            return "cluster";
+        }
+        return rates.configured() == Long.MAX_VALUE ? "unfinished upgrade" : "move-rate";
+    }
+
+    private static String text(long rate) {
+        if (rate == Long.MAX_VALUE) {
+            return "unlimited";
+        }
+        return Quantities.bytesText(rate).replaceFirst("[0-9]$", "$0B") + "/s";
+    }
+}

@@ -1,0 +1,63 @@
+package io.gokafka.cli.command.brokers;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.io.Output;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.OperationTimeoutException;
+import java.time.Duration;
+
+/** {@code status}: what the console's overview shows. */
+public final class StatusCommand implements Command {
+    private static final Duration EVERY = Duration.ofSeconds(2);
+    private static final String CLEAR_SCREEN = "\033[H\033[2J";
+
+    @Parameter(names = "--watch", order = 1, description = "Refresh every two seconds, until Ctrl-C")
+    private boolean watch;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws InterruptedException {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            if (watch) {
+                var _ = client.brokers().list(); // so it goes on through the others when this broker ends
+            }
+            show(invocation.out(), client.brokers().status());
+            while (watch) {
+                Thread.sleep(EVERY);
+                showAgain(invocation, client);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /** An outage is what one watches for, so it does not end the command. */
+    private void showAgain(Invocation invocation, GokafkaClient client) {
+        try {
+            show(invocation.out(), client.brokers().status());
+        } catch (OperationTimeoutException e) {
+            invocation.terminal().err().println("gokafka: no broker answers; trying again");
+        }
+    }
+
+    private void show(Output out, DescribeStatus.Result status) {
+        if (watch && !output.isJson()) {
+            out.text(Terminal.outputIsScreen() ? CLEAR_SCREEN : "\n");
+        }
+        output.showLine(out, StatusViews.text(status), json -> StatusViews.json(json, status));
+        out.flush();
+    }
+}

@@ -1,0 +1,165 @@
+package io.gokafka.cli.command.brokers;
+
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.cli.command.groups.QueueViews;
+import io.gokafka.cli.command.links.LinkViews;
+import io.gokafka.cli.command.topics.MoveViews;
+import io.gokafka.cli.command.topics.TopicViews;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** A cluster's status as one screen, and as JSON. */
+final class StatusViews {
+    private static final int MOST_MOVES = 5;
+
+    private StatusViews() {}
+
+    static String text(DescribeStatus.Result status) {
+        DescribeStatus.Counts counts = status.counts();
+        return """
+                Cluster:    %s, %d of %s up
+                Holds:      %s, %s, %s
+                Partitions: %s without a leader, %s with a missing replica
+                Traffic:    %s records/s and %s in, %s out
+                %s
+                %s%s
+                %s""".formatted(
+                        status.clusterId(),
+                        status.brokers().stream()
+                                .filter(broker -> broker.info().alive())
+                                .count(),
+                        Amounts.plural(status.brokers().size(), "broker"),
+                        Amounts.plural(counts.topics(), "topic"),
+                        Amounts.plural(counts.partitions(), "partition"),
+                        Amounts.plural(counts.groups(), "group"),
+                        Amounts.count(counts.withoutLeader()),
+                        Amounts.count(counts.underReplicated()),
+                        Amounts.count(Math.round(status.rates().recordsIn())),
+                        rate(status.rates().bytesIn()),
+                        rate(status.rates().bytesOut()),
+                        status.balance()
+                                        .map(balance -> "Balance:    " + BalanceViews.summary(balance) + "\n")
+                                        .orElse("")
+                                + LinkViews.statusLines(status.links())
+                                + setAside(status.brokers()),
+                        brokers(status.brokers()),
+                        moves(status) + QueueViews.statusTable(status.queues()),
+                        status.attention().isEmpty()
+                                ? "Nothing needs attention."
+                                : "Needs attention:\n- " + String.join("\n- ", status.attention()));
+    }
+
+    private static String setAside(List<DescribeStatus.Broker> brokers) {
+        String amounts = brokers.stream()
+                .filter(broker -> broker.disk().setAside() > 0)
+                .map(broker -> Amounts.bytes(broker.disk().setAside()) + " on "
+                        + broker.info().id())
+                .collect(Collectors.joining(", "));
+        return amounts.isEmpty() ? "" : "Set aside:  " + amounts + "; see 'gokafka storage set-aside DIR' there\n";
+    }
+
+    private static String brokers(List<DescribeStatus.Broker> brokers) {
+        Table table =
+                Table.of("BROKER", "STATE", "RACK", "LEADS", "REPLICAS", "IN", "OUT", "LOGS", "DISK FREE", "VERSION");
+        for (DescribeStatus.Broker broker : brokers) {
+            BrokerInfo info = broker.info();
+            UnaryOperator<String> told = figure -> broker.version().isEmpty() ? "" : figure;
+            table.row(
+                    info.id(),
+                    (info.alive() ? "up" : "down") + (info.leaving() ? ", leaving" : ""),
+                    info.rack().orElse(""),
+                    broker.leaders(),
+                    broker.replicas(),
+                    told.apply(rate(broker.rates().bytesIn())),
+                    told.apply(rate(broker.rates().bytesOut())),
+                    told.apply(Amounts.bytes(broker.bytes())),
+                    told.apply(Amounts.bytes(broker.disk().free())),
+                    broker.version());
+        }
+        return table.render();
+    }
+
+    private static String moves(DescribeStatus.Result status) {
+        List<DescribeStatus.Move> moves = status.moves();
+        Table table = Table.of("MOVING", "TO", "COPIED", "TIME LEFT");
+        moves.stream()
+                .limit(MOST_MOVES)
+                .forEach(move -> table.row(
+                        move.partition(),
+                        TopicViews.joined(move.to()),
+                        MoveViews.copied(move),
+                        MoveViews.timeLeft(move)));
+        return moves.isEmpty()
+                ? ""
+                : "\n" + MoveViews.summary(status) + "\n" + table.render()
+                        + (moves.size() > MOST_MOVES
+                                ? "and " + (moves.size() - MOST_MOVES) + " more; see 'gokafka topics moves'\n"
+                                : "");
+    }
+
+    private static String rate(double bytes) {
+        return Amounts.bytes(Math.round(bytes)) + "/s";
+    }
+
+    static void json(JsonWriter json, DescribeStatus.Result status) {
+        DescribeStatus.Counts counts = status.counts();
+        json.object()
+                .field("clusterId", status.clusterId())
+                .strings("attention", status.attention())
+                .field("topics", counts.topics())
+                .field("partitions", counts.partitions())
+                .field("withoutLeader", counts.withoutLeader())
+                .field("underReplicated", counts.underReplicated())
+                .field("groups", counts.groups());
+        status.balance().ifPresent(balance -> BalanceViews.json(json.name("balance"), balance));
+        if (!status.links().isEmpty()) {
+            LinkViews.json(json.name("links"), status.links());
+        }
+        if (!status.queues().isEmpty()) {
+            QueueViews.json(json.name("queues"), status.queues());
+        }
+        rates(json, status.rates()).name("brokers").array();
+        for (DescribeStatus.Broker broker : status.brokers()) {
+            BrokerViews.fields(json.object(), broker.info());
+            rates(json, broker.rates())
+                    .field("version", broker.version())
+                    .field("leads", broker.leaders())
+                    .field("replicas", broker.replicas())
+                    .field("logBytes", broker.bytes())
+                    .field("diskBytes", broker.disk().total())
+                    .field("diskFreeBytes", broker.disk().free())
+                    .field("setAsideBytes", broker.disk().setAside())
+                    .endObject();
+        }
+        json.endArray().name("moves").array();
+        for (DescribeStatus.Move move : status.moves()) {
+            json.object()
+                    .field("topic", move.partition().topic())
+                    .field("partition", move.partition().partition())
+                    .strings("to", move.to())
+                    .field("copied", move.copied())
+                    .field("total", move.total());
+            move.secondsLeft().ifPresent(seconds -> json.field("secondsLeft", seconds));
+            json.endObject();
+        }
+        json.endArray().endObject();
+    }
+
+    private static JsonWriter rates(JsonWriter json, DescribeUsage.Traffic rates) {
+        return json.name("rates")
+                .object()
+                .name("recordsIn")
+                .value(rates.recordsIn())
+                .name("bytesIn")
+                .value(rates.bytesIn())
+                .name("bytesOut")
+                .value(rates.bytesOut())
+                .endObject();
+    }
+}

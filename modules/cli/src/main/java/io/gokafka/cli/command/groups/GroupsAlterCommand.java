@@ -1,0 +1,56 @@
+package io.gokafka.cli.command.groups;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.AlterTopicConfig.Change;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.shared.SettingOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+
+/** Changes settings of a group, which need not exist yet. */
+public final class GroupsAlterCommand implements Command {
+    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    private static final String USUAL_PREFIX = "dlq.";
+
+    @ParametersDelegate
+    private final SettingOptions settings = new SettingOptions();
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String name = invocation.plain().required("NAME");
+        invocation.plain().end();
+        List<Change> changes = settings.changes();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            client.groups().alterSettings(name, changes);
+        }
+        changes.forEach(change -> warnOfPrefix(invocation, change));
+        output.showLine(
+                invocation.out(),
+                "altered group " + name,
+                json -> json.object().field("altered", name).endObject());
+        return ExitCode.OK;
+    }
+
+    /** As in Kafka, the brokers accept such a name, and the fault shows only when a record dies. The brokers' prefix may be another. */
+    private static void warnOfPrefix(Invocation invocation, Change change) {
+        String topic = change.value().orElse("").strip();
+        if (change.name().equals(DEAD_LETTER_TOPIC) && !topic.isEmpty() && !topic.startsWith(USUAL_PREFIX)) {
+            invocation
+                    .terminal()
+                    .err()
+                    .println(
+                            "warning: dead-letter topic '" + topic + "' does not begin with '" + USUAL_PREFIX
+                                    + "'. Dead records will wait, unless the brokers' dead-letter-topic-prefix allows this name");
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.gokafka.cli.command.groups;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Failure;
+import io.gokafka.cli.args.Values;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.shared.TargetOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.client.GokafkaClient;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Forgets where a group goes on reading a topic. */
+public final class GroupsDeleteOffsetsCommand implements Command {
+    @Parameter(names = "--topic", order = 1, placeholder = "NAME", description = "The topic (required)")
+    private @Nullable String topic;
+
+    @Parameter(
+            names = "--partition",
+            order = 2,
+            placeholder = "N",
+            description = "Only this partition (default: all of the topic's)")
+    private @Nullable Integer partition;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String group = invocation.plain().required("NAME");
+        invocation.plain().end();
+        if (topic == null) {
+            throw CliException.usage("--topic is missing; write gokafka groups delete-offsets NAME --topic TOPIC");
+        }
+        String topicName = TargetOptions.checkedTopic(topic);
+        if (partition != null) {
+            Values.partition(partition.toString());
+        }
+        try (GokafkaClient client = connection.connect(invocation)) {
+            Set<TopicPartition> committed = ShareGroups.isShareGroup(client, group)
+                    ? deleteShared(client, group, topicName)
+                    : deleteCommitted(client, group, topicName);
+            output.showLine(
+                    invocation.out(),
+                    "deleted " + Amounts.plural(committed.size(), "offset") + " of group " + group,
+                    json -> json.object().field("deleted", committed.size()).endObject());
+        }
+        return ExitCode.OK;
+    }
+
+    private Set<TopicPartition> deleteShared(GokafkaClient client, String group, String topicName) {
+        if (partition != null) {
+            throw CliException.failed("a share group forgets whole topics only; leave --partition out");
+        }
+        Set<TopicPartition> used =
+                chosen(ShareGroups.startOffsets(client, group).keySet(), group, topicName);
+        client.queues().deleteOffsets(group, topicName);
+        return used;
+    }
+
+    private Set<TopicPartition> deleteCommitted(GokafkaClient client, String group, String topicName) {
+        Set<TopicPartition> committed = chosen(client.groups().offsets(group).keySet(), group, topicName);
+        Map<TopicPartition, Failure> failures = client.groups().deleteOffsets(group, committed);
+        failures.values().stream().findFirst().ifPresent(failure -> {
+            throw failure.toException();
+        });
+        return committed;
+    }
+
+    private Set<TopicPartition> chosen(Set<TopicPartition> all, String group, String topicName) {
+        Set<TopicPartition> committed = all.stream()
+                .filter(p -> p.topic().equals(topicName))
+                .filter(p -> partition == null || partition == p.partition())
+                .collect(Collectors.toSet());
+        if (committed.isEmpty()) {
+            throw CliException.failed("group '" + group + "' has no committed offset of "
+                    + (partition == null ? "topic '" + topicName + "'" : topicName + "-" + partition));
+        }
+        return committed;
+    }
+}

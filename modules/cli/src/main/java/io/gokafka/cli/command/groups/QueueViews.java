@@ -1,0 +1,189 @@
+package io.gokafka.cli.command.groups;
+
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.QueueSummary;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.cli.text.Texts;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Share groups as text and JSON. A figure that is not known is a dash, or null. */
+public final class QueueViews {
+    private static final int MOST_IN_STATUS = 5;
+    private static final List<String> FIGURES = List.of("WAITING", "IN FLIGHT", "RETRIED", "DEAD", "OLDEST");
+
+    private static final List<String> ALL_FIGURES =
+            List.of("WAITING", "DELAYED", "IN FLIGHT", "RETRIED", "DEAD", "DROPPED", "EXPIRED", "OLDEST");
+
+    private QueueViews() {}
+
+    /**
+     * One share group.
+     *
+     * @param deadLetterTopic empty when the group has none, or when its settings may not be read
+     * @param now milliseconds since 1970
+     */
+    public record Queue(
+            DescribeGroup.Result group, List<QueueFigures> partitions, Optional<String> deadLetterTopic, long now) {
+        QueueSummary sums(List<QueueFigures> some) {
+            return QueueSummary.of(group.name(), some, now);
+        }
+    }
+
+    static String text(Queue queue) {
+        DescribeGroup.Result group = queue.group();
+
+        Table table = table("TOPIC", "PARTITION", "START");
+        queue.partitions()
+                .forEach(each ->
+                        row(table, queue.sums(List.of(each)), each.topic(), each.partition(), each.startOffset()));
+        return "Group:        " + Texts.printable(group.name()) + "\nType:         " + GroupViews.type(group.type())
+                + "\nState:        " + GroupViews.state(group.state()) + "\nMembers:      "
+                + group.members().size()
+                + deadLetters(queue)
+                + (group.members().isEmpty() ? "" : GroupViews.members(group).render() + "\n")
+                + table.render() + losses(List.of(queue.sums(queue.partitions())));
+    }
+
+    /** For {@code queues describe}. */
+    public static String details(Queue queue) {
+        Table table = wideTable("TOPIC", "PARTITION");
+        queue.partitions().forEach(each -> wideRow(table, queue.sums(List.of(each)), each.topic(), each.partition()));
+        if (queue.partitions().size() > 1) {
+            wideRow(table, queue.sums(queue.partitions()), "(all)", "");
+        }
+        return "Queue:        " + Texts.printable(queue.group().name()) + "\nWorkers:      "
+                + queue.group().members().size() + deadLetters(queue) + table.render()
+                + losses(List.of(queue.sums(queue.partitions())));
+    }
+
+    /** For {@code queues list}. */
+    public static Table list(List<Queue> queues) {
+        Table table = wideTable("QUEUE", "TOPICS", "WORKERS");
+        queues.forEach(queue -> wideRow(
+                table,
+                queue.sums(queue.partitions()),
+                queue.group().name(),
+                queue.partitions().stream().map(QueueFigures::topic).distinct().collect(Collectors.joining(",")),
+                queue.group().members().size()));
+        return table;
+    }
+
+    private static String deadLetters(Queue queue) {
+        long pending = queue.sums(queue.partitions()).deadPending().orElse(0);
+        return "\nDead letters: " + queue.deadLetterTopic().orElse("-")
+                + (pending > 0 ? " (" + Amounts.plural(pending, "record") + " not written yet)" : "") + "\n\n";
+    }
+
+    /** A line for each of the first queues whose jobs are gone without a dead letter. */
+    private static String losses(List<QueueSummary> queues) {
+        List<String> lines = queues.stream()
+                .filter(queue -> queue.dropped().orElse(0) + queue.expired().orElse(0) > 0)
+                .map(queue -> "Queue " + Texts.printable(queue.group()) + " has lost jobs: "
+                        + queue.dropped().orElse(0) + " dropped without a dead letter, "
+                        + queue.expired().orElse(0) + " expired unfinished.\n")
+                .toList();
+        int more = lines.size() - MOST_IN_STATUS;
+        return lines.isEmpty()
+                ? ""
+                : lines.stream().limit(MOST_IN_STATUS).collect(Collectors.joining("", "\n", andMore(more)));
+    }
+
+    private static String andMore(int queues) {
+        return queues > 0 ? "and " + queues + " more; see 'gokafka queues list'\n" : "";
+    }
+
+    public static void json(JsonWriter json, Queue queue) {
+        GroupViews.fields(json.object(), queue.group())
+                .field("deadLetterTopic", queue.deadLetterTopic().orElse(null));
+        fields(json, queue.sums(queue.partitions())).name("partitions").array();
+        for (QueueFigures each : queue.partitions()) {
+            json.object()
+                    .field("topic", each.topic())
+                    .field("partition", each.partition())
+                    .field("startOffset", each.startOffset());
+            fields(json, queue.sums(List.of(each))).endObject();
+        }
+        json.endArray().endObject();
+    }
+
+    /** The queues with the most waiting records, for {@code status}; nothing when there is no queue. */
+    public static String statusTable(List<QueueSummary> queues) {
+        Table table = table("QUEUE");
+        queues.stream()
+                .sorted(Comparator.comparingLong(queue -> -queue.waiting().orElse(0)))
+                .limit(MOST_IN_STATUS)
+                .forEach(queue -> row(table, queue, queue.group()));
+        int more = queues.size() - MOST_IN_STATUS;
+        return queues.isEmpty() ? "" : "\n" + table.render() + andMore(more) + losses(queues);
+    }
+
+    public static void json(JsonWriter json, List<QueueSummary> queues) {
+        json.array();
+        queues.forEach(queue ->
+                fields(json.object().field("group", queue.group()), queue).endObject());
+        json.endArray();
+    }
+
+    private static Table table(String... first) {
+        return Table.of(Stream.concat(Stream.of(first), FIGURES.stream()).toArray(String[]::new));
+    }
+
+    private static Table wideTable(String... first) {
+        return Table.of(Stream.concat(Stream.of(first), ALL_FIGURES.stream()).toArray(String[]::new));
+    }
+
+    private static void wideRow(Table table, QueueSummary sums, Object... first) {
+        Stream<Object> figures = Stream.of(
+                cell(sums.waiting()),
+                cell(sums.delayed()),
+                cell(sums.inFlight()),
+                cell(sums.retried()),
+                cell(sums.dead()),
+                cell(sums.dropped()),
+                cell(sums.expired()),
+                oldest(sums));
+        table.row(Stream.concat(Stream.of(first), figures).toArray());
+    }
+
+    private static String oldest(QueueSummary sums) {
+        boolean isDone = sums.waiting().orElse(0)
+                        + sums.inFlight().orElse(0)
+                        + sums.deadPending().orElse(0)
+                == 0;
+        return isDone || sums.oldestAgeSeconds().isEmpty()
+                ? ""
+                : Amounts.span(Duration.ofSeconds(sums.oldestAgeSeconds().getAsLong()));
+    }
+
+    private static void row(Table table, QueueSummary sums, Object... first) {
+        Stream<Object> figures = Stream.of(
+                cell(sums.waiting()), cell(sums.inFlight()), cell(sums.retried()), cell(sums.dead()), oldest(sums));
+        table.row(Stream.concat(Stream.of(first), figures).toArray());
+    }
+
+    private static Object cell(OptionalLong figure) {
+        return figure.isPresent() ? figure.getAsLong() : "";
+    }
+
+    private static JsonWriter fields(JsonWriter json, QueueSummary sums) {
+        GroupViews.number(json, "waiting", sums.waiting());
+        GroupViews.number(json, "inFlight", sums.inFlight());
+        GroupViews.number(json, "retried", sums.retried());
+        GroupViews.number(json, "dead", sums.dead());
+        GroupViews.number(json, "deadPending", sums.deadPending());
+        GroupViews.number(json, "oldestAgeSeconds", sums.oldestAgeSeconds());
+        GroupViews.number(json, "delayed", sums.delayed());
+        GroupViews.number(json, "dropped", sums.dropped());
+        GroupViews.number(json, "expired", sums.expired());
+        return json;
+    }
+}

@@ -1,0 +1,92 @@
+package io.gokafka.cli.command.groups;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.client.GokafkaClient;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What several commands ask about a share group. */
+public final class ShareGroups {
+    private ShareGroups() {}
+
+    /** The type of a group; empty when there is no such group. */
+    public static Optional<GroupType> typeOf(GokafkaClient client, String group) {
+        try {
+            return Optional.of(client.groups().describe(group).type());
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNKNOWN_GROUP) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    public static boolean isShareGroup(GokafkaClient client, String group) {
+        return typeOf(client, group).equals(Optional.of(GroupType.SHARE));
+    }
+
+    public static QueueViews.Queue describe(GokafkaClient client, DescribeGroup.Result group) {
+        return new QueueViews.Queue(
+                group,
+                client.queues().figures(group.name()),
+                ownSetting(client, group.name(), "errors.deadletterqueue.topic.name"),
+                InstantSource.system().millis());
+    }
+
+    static Map<TopicPartition, CommittedOffset> startOffsets(GokafkaClient client, String group) {
+        return client.queues().figures(group).stream()
+                .collect(Collectors.toMap(ShareGroups::partition, each -> CommittedOffset.of(each.startOffset())));
+    }
+
+    /** Sets where the group begins in the partitions that it has not used. Creates the group if there is none. */
+    public static void beginUnused(GokafkaClient client, String group, Metadata.Topic topic, ListOffsets.Query start) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        Set<TopicPartition> used = startOffsets(client, group).keySet();
+        topic.partitions().stream()
+                .map(partition -> new TopicPartition(topic.name(), partition.partition()))
+                .filter(partition -> !used.contains(partition))
+                .forEach(partition -> offsets.put(partition, client.topics().offset(partition, start)));
+        try {
+            if (!offsets.isEmpty()) {
+                client.queues().reset(group, offsets);
+            }
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.GROUP_NOT_EMPTY) { // then the workers have decided where the group begins
+                throw e;
+            }
+        }
+    }
+
+    /** A setting that was made for this group. Empty also when the user may not read the group's settings. */
+    public static Optional<String> ownSetting(GokafkaClient client, String group, String name) {
+        try {
+            return client.groups().settings(group).stream()
+                    .filter(setting -> setting.name().equals(name) && setting.source() == DescribeConfig.Source.GROUP)
+                    .flatMap(setting -> setting.value().stream())
+                    .filter(value -> !value.isEmpty())
+                    .findFirst();
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.GROUP_DENIED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static TopicPartition partition(QueueFigures figures) {
+        return new TopicPartition(figures.topic(), figures.partition());
+    }
+}

@@ -1,0 +1,224 @@
+package io.gokafka.cli.command.links;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.LinkSummary;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.cli.text.Texts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Links and their plans, as text and as JSON. */
+public final class LinkViews {
+    private LinkViews() {}
+
+    static String plan(CheckLink.Result plan) {
+        Table table = Table.of("TOPIC", "PARTITIONS", "OFFSETS", "SIZE");
+        plan.topics()
+                .forEach(topic -> table.row(
+                        topic.name(),
+                        topic.partitions(),
+                        Amounts.count(topic.offsets()),
+                        topic.bytes().isPresent() ? Amounts.bytes(topic.bytes().getAsLong()) : ""));
+        long bytes = plan.topics().stream()
+                .mapToLong(topic -> topic.bytes().orElse(0))
+                .sum();
+        return (plan.topics().isEmpty() ? "" : table.render() + "\n")
+                + "To copy: " + Amounts.plural(plan.topics().size(), "topic")
+                + (bytes == 0 ? "" : " (" + Amounts.bytes(bytes) + " for each replica)")
+                + ", the offsets of " + Amounts.plural(plan.groups(), "group") + ", "
+                + Amounts.plural(plan.queues(), "queue") + ", " + Amounts.plural(plan.schemas(), "schema version")
+                + ", "
+                + Amounts.plural(plan.acls(), "ACL") + ", " + Amounts.plural(plan.quotas(), "quota") + "."
+                + (plan.users().isEmpty()
+                        ? ""
+                        : "\nPasswords cannot be copied. Create these users here: " + String.join(", ", plan.users()))
+                + section("Notes", plan.notes())
+                + section("In the way", plan.obstacles());
+    }
+
+    public static void json(JsonWriter json, CheckLink.Result plan) {
+        json.object()
+                .field("sourceClusterId", plan.sourceClusterId())
+                .field("groups", plan.groups())
+                .field("queues", plan.queues())
+                .field("schemas", plan.schemas())
+                .field("acls", plan.acls())
+                .field("quotas", plan.quotas())
+                .strings("users", plan.users())
+                .strings("notes", plan.notes())
+                .strings("obstacles", plan.obstacles())
+                .name("topics")
+                .array();
+        for (CheckLink.Topic topic : plan.topics()) {
+            json.object()
+                    .field("name", topic.name())
+                    .field("partitions", topic.partitions())
+                    .field("offsets", topic.offsets());
+            topic.bytes().ifPresent(bytes -> json.field("bytes", bytes));
+            json.endObject();
+        }
+        json.endArray().endObject();
+    }
+
+    /** Such as "3 copies, lag 1,200, 2.0 MB/s, about 12s left". */
+    static String summary(LinkSummary link) {
+        return (link.isPaused() ? "paused, " : "")
+                + Amounts.plural(link.copies(), "read-only topic")
+                + (link.promoted() == 0 ? "" : ", " + link.promoted() + " promoted")
+                + (link.copies() == 0
+                        ? ""
+                        : ", lag " + Amounts.count(link.lag()) + ", " + Amounts.bytes(link.bytesPerSecond()) + "/s")
+                + (link.secondsLeft().isEmpty()
+                        ? ""
+                        : ", about "
+                                + Amounts.span(
+                                        Duration.ofSeconds(link.secondsLeft().getAsLong())) + " left");
+    }
+
+    public static String statusLines(List<LinkSummary> links) {
+        return links.stream()
+                .map(link -> "Link:       " + link.name() + ": " + summary(link) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    static String text(DescribeLinks.Link link, boolean byPartition) {
+        LinkSummary summary = link.summary();
+        Table topics = Table.of("TOPIC", "STATE", "PARTITIONS", "LAG");
+        Table partitions = Table.of("PARTITION", "STATE", "END", "SOURCE END", "LAG");
+        List<String> notes = new ArrayList<>();
+        for (DescribeLinks.Topic topic : link.topics()) {
+            topics.row(topic.name(), word(topic.state()), topic.partitionCount(), count(topic.lag()));
+            if (!topic.note().isEmpty()) {
+                notes.add(topic.name() + ": " + topic.note());
+            }
+            for (CopyStatus each : topic.partitions()) {
+                String name = topic.name() + "-" + each.partition();
+                partitions.row(
+                        name,
+                        word(each.state()),
+                        Amounts.count(each.end()),
+                        count(each.sourceEnd()),
+                        count(each.lag()));
+                if (!each.problem().isEmpty()) {
+                    notes.add(name + " (" + word(each.state()) + "): " + each.problem());
+                }
+            }
+        }
+        return "Link:    " + summary.name() + ", from " + source(summary)
+                + "\nState:   " + summary(summary)
+                + (link.rateLimit() == 0 ? "" : "\nLimit:   " + Amounts.bytes(link.rateLimit()) + "/s")
+                + (summary.offsetsAgeSeconds().isEmpty()
+                        ? ""
+                        : "\nOffsets: copied "
+                                + Amounts.span(Duration.ofSeconds(
+                                        summary.offsetsAgeSeconds().getAsLong())) + " ago")
+                + "\n\n" + (byPartition ? partitions : topics).render().stripTrailing()
+                + section("Notes", notes)
+                + section("Not copied", link.notCopied())
+                + section("Needs attention", summary.attention());
+    }
+
+    static String source(LinkSummary link) {
+        return link.source().stream().map(HostPort::toString).collect(Collectors.joining(","));
+    }
+
+    public static void json(JsonWriter json, List<LinkSummary> links) {
+        json.array();
+        links.forEach(link -> fields(json.object(), link).endObject());
+        json.endArray();
+    }
+
+    public static void json(JsonWriter json, DescribeLinks.Link link) {
+        fields(json.object(), link.summary())
+                .field("sourceClusterId", link.sourceClusterId())
+                .field("rateLimit", link.rateLimit())
+                .strings("notCopied", link.notCopied());
+        json(json.name("topics"), link.topics().stream());
+        json.endObject();
+    }
+
+    public static void json(JsonWriter json, Stream<DescribeLinks.Topic> topics) {
+        json.array();
+        topics.forEach(topic -> {
+            json.object()
+                    .field("name", topic.name())
+                    .field("state", word(topic.state()))
+                    .field("note", topic.note())
+                    .name("needsOperator")
+                    .value(topic.needsOperator());
+            topic.lag().ifPresent(lag -> json.field("lag", lag));
+            json.name("partitions").array();
+            for (CopyStatus each : topic.partitions()) {
+                json.object()
+                        .field("partition", each.partition())
+                        .field("state", word(each.state()))
+                        .field("end", each.end())
+                        .field("problem", each.problem());
+                each.sourceEnd().ifPresent(end -> json.field("sourceEnd", end));
+                json.endObject();
+            }
+            json.endArray().endObject();
+        });
+        json.endArray();
+    }
+
+    private static JsonWriter fields(JsonWriter json, LinkSummary link) {
+        json.field("name", link.name())
+                .strings("source", link.source())
+                .name("paused")
+                .value(link.isPaused())
+                .field("copies", link.copies())
+                .field("promoting", link.promoting())
+                .field("promoted", link.promoted())
+                .field("stoppedPartitions", link.stoppedPartitions())
+                .field("failingPartitions", link.failingPartitions())
+                .field("lag", link.lag())
+                .field("bytesPerSecond", link.bytesPerSecond())
+                .strings("attention", link.attention());
+        link.secondsLeft().ifPresent(seconds -> json.field("secondsLeft", seconds));
+        link.offsetsAgeSeconds().ifPresent(seconds -> json.field("offsetsAgeSeconds", seconds));
+        return json;
+    }
+
+    /** Ends a command that has changed a link. */
+    static ExitCode changed(OutputOptions output, Invocation invocation, String verb, String name) {
+        output.showLine(
+                invocation.out(),
+                verb + " link " + name,
+                json -> json.object().field(verb, name).endObject());
+        return ExitCode.OK;
+    }
+
+    /** Tells on the error stream what a link leaves out, so that the output keeps its form. */
+    static void tellNotCopied(Invocation invocation, List<String> notes) {
+        if (!notes.isEmpty()) {
+            invocation.terminal().err().println("Not copied:");
+            notes.forEach(note -> invocation.terminal().err().println("- " + Texts.printable(note)));
+        }
+    }
+
+    private static String section(String heading, List<String> lines) {
+        return lines.isEmpty() ? "" : "\n\n" + heading + ":\n- " + String.join("\n- ", lines);
+    }
+
+    private static String count(OptionalLong count) {
+        return count.isPresent() ? Amounts.count(count.getAsLong()) : "";
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

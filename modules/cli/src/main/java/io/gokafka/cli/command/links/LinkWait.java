@@ -1,0 +1,43 @@
+package io.gokafka.cli.command.links;
+
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.Texts;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Waits for a link until a deadline, and says every few seconds what the command waits for. */
+record LinkWait(Invocation invocation, Duration deadline) {
+    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration REPORT = Duration.ofSeconds(3);
+
+    /**
+     * Returns the last look, also when the deadline has passed.
+     *
+     * @param waitsFor what a look still waits for, a line for each thing; empty to end the wait
+     */
+    <T> T until(Supplier<T> look, Function<T, List<String>> waitsFor) throws InterruptedException {
+        long began = System.nanoTime();
+        for (long looks = 1; ; looks++) {
+            T now = look.get();
+            List<String> lines = waitsFor.apply(now);
+            if (lines.isEmpty()) {
+                return now;
+            }
+            if (System.nanoTime() - began >= deadline.toNanos()) {
+                tell("gokafka: the deadline of " + Amounts.span(deadline) + " has passed; --deadline sets another");
+                return now;
+            }
+            if (looks % REPORT.dividedBy(LOOK) == 0) {
+                tell(lines.getFirst() + (lines.size() > 1 ? " (and " + (lines.size() - 1) + " more)" : ""));
+            }
+            Thread.sleep(LOOK);
+        }
+    }
+
+    void tell(String line) {
+        invocation.terminal().err().println(Texts.printable(line));
+    }
+}

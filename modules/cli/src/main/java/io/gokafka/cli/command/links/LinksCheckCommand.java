@@ -1,0 +1,35 @@
+package io.gokafka.cli.command.links;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.SourceContact;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+
+/** Shows what a link would copy. Fails when something stands in the way. */
+public final class LinksCheckCommand implements Command {
+    @ParametersDelegate
+    private final LinkOptions link = new LinkOptions();
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        SourceContact source = link.requiredSource();
+        try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
+            CheckLink.Result plan = client.links().check(source, link.scope(LinkScope.ofTopics("*")));
+            output.showLine(invocation.out(), LinkViews.plan(plan), json -> LinkViews.json(json, plan));
+            return plan.obstacles().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+        }
+    }
+}

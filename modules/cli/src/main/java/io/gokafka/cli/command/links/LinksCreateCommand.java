@@ -1,0 +1,54 @@
+package io.gokafka.cli.command.links;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.SourceContact;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.Optional;
+
+/** Creates a link. */
+public final class LinksCreateCommand implements Command {
+    @Parameter(
+            names = "--rate",
+            order = 9,
+            placeholder = "RATE",
+            description = "Bytes a second, as 100MiB (default: unlimited)")
+    private String rate = "unlimited";
+
+    @ParametersDelegate
+    private final LinkOptions link = new LinkOptions();
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String name = LinkOptions.name(invocation);
+        SourceContact source = link.requiredSource();
+        long limit = LinkOptions.rate(rate);
+        try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
+            Optional<CheckLink.Result> plan =
+                    client.links().create(name, source, link.scope(LinkScope.ofTopics("*")), limit);
+            output.showLine(
+                    invocation.out(),
+                    plan.map(each -> LinkViews.plan(each) + "\n\n").orElse("") + "created link " + name
+                            + "; see 'gokafka links status " + name + " --watch'",
+                    json -> {
+                        json.object().field("created", name);
+                        plan.ifPresent(each -> LinkViews.json(json.name("plan"), each));
+                        json.endObject();
+                    });
+        }
+        return ExitCode.OK;
+    }
+}

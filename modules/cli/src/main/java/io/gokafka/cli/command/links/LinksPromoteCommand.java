@@ -1,0 +1,133 @@
+package io.gokafka.cli.command.links;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.PromoteTopics;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Promotes copies, and waits until they are writable. The cluster completes a promotion also when this command ends first. */
+public final class LinksPromoteCommand implements Command {
+    @Parameter(
+            names = "--topics",
+            order = 1,
+            placeholder = "PATTERNS",
+            description = "Topics to promote, as 'orders*,users'; '*' for all")
+    private String topics = "";
+
+    @Parameter(
+            names = "--force",
+            order = 2,
+            description = "Do not wait for the source; records that are not copied are lost")
+    private boolean force;
+
+    @Parameter(names = "--cancel", order = 3, description = "Cancel a promotion that still waits")
+    private boolean cancel;
+
+    @Parameter(names = "--no-wait", order = 4, description = "Only begin the promotion")
+    private boolean noWait;
+
+    @Parameter(
+            names = "--deadline",
+            order = 5,
+            placeholder = "TIME",
+            description = "How long the command waits for the promotion (default: 10m)")
+    private String deadline = "10m";
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws InterruptedException {
+        String name = LinkOptions.name(invocation);
+        if (LinkOptions.list(topics).isEmpty()) {
+            throw CliException.usage("name the topics to promote: --topics 'orders*', or --topics '*' for all");
+        }
+        if (force && cancel) {
+            throw CliException.usage("--force and --cancel exclude each other");
+        }
+        PromoteTopics.Mode mode = cancel
+                ? PromoteTopics.Mode.CANCEL
+                : force ? PromoteTopics.Mode.FORCE : PromoteTopics.Mode.WHEN_CAUGHT_UP;
+        LinkWait wait = new LinkWait(invocation, LinkOptions.deadline(deadline));
+        try (GokafkaClient client = connection.connect(invocation)) {
+            var _ = client.brokers().list(); // so it goes on through the others when this broker ends
+            Set<String> named = Set.copyOf(client.links().promote(name, LinkOptions.list(topics), mode));
+            // A matching topic that is not copied, or that the link finds only now, must not be left behind unseen.
+            Predicate<String> meant = cancel ? named::contains : LinkOptions.matching(topics);
+            DescribeLinks.Link link = wait.until(
+                    () -> client.links().describe(name),
+                    seen -> cancel || noWait ? List.of() : waitsFor(only(meant, seen)));
+            List<DescribeLinks.Topic> now = only(meant, link);
+            output.showLine(
+                    invocation.out(),
+                    now.stream().map(LinksPromoteCommand::line).collect(Collectors.joining("\n")),
+                    json -> LinkViews.json(json, now.stream()));
+            if (!cancel && !noWait) {
+                explain(link, now, wait);
+            }
+            return noWait || (now.size() >= named.size() && now.stream().allMatch(this::isAsWanted))
+                    ? ExitCode.OK
+                    : ExitCode.FAILED;
+        }
+    }
+
+    private static List<DescribeLinks.Topic> only(Predicate<String> meant, DescribeLinks.Link link) {
+        return link.topics().stream().filter(topic -> meant.test(topic.name())).toList();
+    }
+
+    /** With {@code --force} the operator has accepted a loss. */
+    private boolean isAsWanted(DescribeLinks.Topic topic) {
+        return cancel
+                ? topic.state() == DescribeLinks.State.COPYING
+                : topic.state() == DescribeLinks.State.PROMOTED && (force || !topic.needsOperator());
+    }
+
+    /** Does not wait for a promotion that only an operator can help. An earlier version tells that by a stopped partition. */
+    private List<String> waitsFor(List<DescribeLinks.Topic> now) {
+        return now.stream()
+                .filter(topic -> topic.state() == DescribeLinks.State.PROMOTING)
+                .filter(topic -> force || !(topic.needsOperator() || hasStopped(topic)))
+                .sorted(Comparator.comparing(topic -> topic.note().startsWith("waits") ? 0 : 1))
+                .map(LinksPromoteCommand::line)
+                .toList();
+    }
+
+    private static boolean hasStopped(DescribeLinks.Topic topic) {
+        return !topic.note().isEmpty()
+                && topic.partitions().stream().anyMatch(each -> each.state() == CopyStatus.State.STOPPED);
+    }
+
+    private void explain(DescribeLinks.Link link, List<DescribeLinks.Topic> now, LinkWait wait) {
+        if (now.stream().anyMatch(topic -> topic.state() == DescribeLinks.State.PROMOTING)) {
+            wait.tell("gokafka: the promotion goes on by itself once nothing is in its way; --cancel ends it");
+        } else {
+            LinkViews.tellNotCopied(wait.invocation(), link.notCopied());
+        }
+    }
+
+    private static String line(DescribeLinks.Topic topic) {
+        String state = switch (topic.state()) {
+            case PROMOTED -> "promoted topic ";
+            case PROMOTING -> "promoting topic ";
+            case COPYING -> "still copying topic ";
+            case NOT_COPIED -> "not copied topic ";
+        };
+        return state + topic.name() + (topic.note().isEmpty() ? "" : ": " + topic.note());
+    }
+}

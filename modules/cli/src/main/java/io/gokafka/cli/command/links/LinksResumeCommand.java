@@ -1,0 +1,51 @@
+package io.gokafka.cli.command.links;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+
+/** Ends a link's pause, and lets stopped partitions try again. */
+public final class LinksResumeCommand implements Command {
+    @Parameter(
+            names = "--topics",
+            order = 1,
+            placeholder = "PATTERNS",
+            description = "Topics whose partitions try again (default: all)")
+    private String topics = "";
+
+    @Parameter(
+            names = "--accept-gaps",
+            order = 2,
+            description = "Go on without the records that the source deleted before they were copied")
+    private boolean acceptGaps;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String name = LinkOptions.name(invocation);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<TopicPartition> gaps = client.links().resume(name, LinkOptions.list(topics), acceptGaps);
+            output.showLine(
+                    invocation.out(),
+                    "resumed link " + name
+                            + (acceptGaps ? "; accepted gaps in " + (gaps.isEmpty() ? "no partition" : gaps) : ""),
+                    json -> json.object()
+                            .field("resumed", name)
+                            .strings("acceptedGaps", gaps)
+                            .endObject());
+        }
+        return ExitCode.OK;
+    }
+}

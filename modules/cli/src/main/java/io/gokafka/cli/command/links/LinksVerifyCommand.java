@@ -1,0 +1,179 @@
+package io.gokafka.cli.command.links;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.VerifyCopy;
+import io.gokafka.api.request.VerifyLink;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Compares a link's topics and state with their source. Fails unless this cluster has all that the source had when the command began. */
+public final class LinksVerifyCommand implements Command {
+    @Parameter(
+            names = "--topics",
+            order = 1,
+            placeholder = "PATTERNS",
+            description = "Topics to compare (default: all copies)")
+    private String topics = "*";
+
+    @Parameter(
+            names = "--deadline",
+            order = 2,
+            placeholder = "TIME",
+            description = "How long the command waits for records that are not copied yet (default: 1m)")
+    private String deadline = "1m";
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws InterruptedException {
+        String name = LinkOptions.name(invocation);
+        if (LinkOptions.list(topics).isEmpty()) {
+            throw CliException.usage("name the topics to compare: --topics 'orders*', or --topics '*' for all");
+        }
+        LinkWait wait = new LinkWait(invocation, LinkOptions.deadline(deadline));
+        List<String> problems = new ArrayList<>();
+        Map<TopicPartition, VerifyCopy.Result> results = new TreeMap<>();
+        VerifyLink.Result state;
+        try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
+            state = compareState(client, name);
+            problems.addAll(state.missing());
+            DescribeLinks.Link link = wait.until(
+                    () -> client.links().describe(name),
+                    now -> now.summary().isPaused() ? List.of() : behind(state, now, false));
+            problems.addAll(behind(state, link, true));
+            for (VerifyLink.End end : state.ends()) {
+                TopicPartition partition = new TopicPartition(end.topic(), end.partition());
+                results.put(partition, client.links().verify(partition));
+            }
+        }
+        problems.forEach(problem -> wait.tell("gokafka: " + problem));
+        if (results.isEmpty() && state.promoted() == 0) {
+            throw CliException.failed("link '" + name + "' has no topic to compare that matches '" + topics + "'");
+        }
+        output.showLine(invocation.out(), text(results, state), json -> json(json, results));
+        LinkViews.tellNotCopied(invocation, state.notes());
+        boolean isEqual =
+                results.values().stream().allMatch(each -> each.difference().isEmpty());
+        return isEqual && problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** Brokers of an earlier version compare only records, up to the copies' own ends. */
+    private VerifyLink.Result compareState(GokafkaClient client, String name) {
+        try {
+            return client.links().verify(name, LinkOptions.list(topics));
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNSUPPORTED) {
+                throw e;
+            }
+        }
+        List<DescribeLinks.Topic> wanted = client.links().describe(name).topics().stream()
+                .filter(topic -> LinkOptions.matching(topics).test(topic.name()))
+                .filter(topic -> topic.state() != DescribeLinks.State.PROMOTED)
+                .toList();
+        return new VerifyLink.Result(
+                wanted.stream()
+                        .flatMap(topic -> IntStream.range(0, topic.partitionCount())
+                                .mapToObj(partition -> new VerifyLink.End(topic.name(), partition, 0)))
+                        .toList(),
+                0,
+                List.of(),
+                wanted.stream()
+                        .filter(topic -> topic.state() == DescribeLinks.State.NOT_COPIED)
+                        .map(topic -> "topic " + topic.name() + " is not copied: " + topic.note())
+                        .toList(),
+                List.of("Brokers of an earlier version copy no queues and schemas, and compare only records."));
+    }
+
+    /** The partitions that lack records of the source. A stopped partition is a problem, and is not waited for. */
+    private static List<String> behind(VerifyLink.Result state, DescribeLinks.Link link, boolean withStopped) {
+        Map<TopicPartition, CopyStatus> statuses = new HashMap<>();
+        Set<String> promoted = new HashSet<>();
+        for (DescribeLinks.Topic topic : link.topics()) {
+            topic.partitions().forEach(each -> statuses.put(new TopicPartition(topic.name(), each.partition()), each));
+            if (topic.state() == DescribeLinks.State.PROMOTED) {
+                promoted.add(topic.name());
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        for (VerifyLink.End end : state.ends()) {
+            TopicPartition partition = new TopicPartition(end.topic(), end.partition());
+            CopyStatus status = statuses.get(partition);
+            if (status == null) {
+                if (!promoted.contains(end.topic())) {
+                    lines.add("partition " + partition + " has no leader here");
+                }
+            } else if (status.state() == CopyStatus.State.STOPPED) {
+                if (withStopped) {
+                    lines.add("partition " + partition + " has stopped: " + status.problem());
+                }
+            } else if (status.end() < end.offset()) {
+                lines.add("partition " + partition + " lacks "
+                        + Amounts.plural(end.offset() - status.end(), "offset") + " of the source"
+                        + (status.problem().isEmpty() ? "" : ": " + status.problem()));
+            }
+        }
+        return lines;
+    }
+
+    private static String text(Map<TopicPartition, VerifyCopy.Result> results, VerifyLink.Result state) {
+        List<String> compared = new ArrayList<>(state.compared());
+        if (state.promoted() > 0) {
+            compared.add("the ends of " + Amounts.plural(state.promoted(), "promoted topic"));
+        }
+        return ((results.isEmpty() ? "" : table(results).render() + "\n")
+                        + (compared.isEmpty() ? "" : "Compared: " + String.join(", ", compared) + "."))
+                .stripTrailing();
+    }
+
+    private static Table table(Map<TopicPartition, VerifyCopy.Result> results) {
+        Table table = Table.of("PARTITION", "UP TO OFFSET", "BATCHES", "SIZE", "COMPACTED", "RESULT");
+        results.forEach((partition, each) -> table.row(
+                partition,
+                Amounts.count(each.next()),
+                Amounts.count(each.batches()),
+                Amounts.bytes(each.bytes()),
+                Amounts.count(each.compactedRecords()),
+                each.difference().orElse("equal")));
+        return table;
+    }
+
+    private static void json(JsonWriter json, Map<TopicPartition, VerifyCopy.Result> results) {
+        json.array();
+        results.forEach((partition, each) -> json.object()
+                .field("topic", partition.topic())
+                .field("partition", partition.partition())
+                .field("upTo", each.next())
+                .field("batches", each.batches())
+                .field("bytes", each.bytes())
+                .field("compactedRecords", each.compactedRecords())
+                .field("difference", each.difference().orElse(null))
+                .endObject());
+        json.endArray();
+    }
+}

@@ -1,0 +1,249 @@
+package io.gokafka.cli.command.queues;
+
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.AlterTopicConfig.Change;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.command.groups.ShareGroups;
+import io.gokafka.cli.command.shared.TargetOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The steps of {@code queues create}. The checks come before the first change, and each step can be repeated. For one use. */
+final class QueueSetup {
+    static final String ATTEMPTS = "share.delivery.count.limit";
+    static final String PAUSE = "share.retry.backoff.ms";
+    static final String MAX_PAUSE = "share.retry.backoff.max.ms";
+
+    private static final String START = "share.auto.offset.reset";
+    private static final String TOPICS = "share.queue.topics";
+    private static final String MAX_BYTES = "max.message.bytes";
+
+    /** A dead letter has more headers than its record, and is not compressed. */
+    private static final long LETTER_FACTOR = 8;
+
+    private static final long SMALLEST_BATCH = 1 << 20;
+
+    private static final long LARGEST_BATCH = 32 << 20;
+
+    /** The queue as it is now. */
+    record Result(boolean isNew, String topic, Map<String, String> settings, List<String> warnings) {
+        String setting(String name) {
+            return settings.getOrDefault(name, "");
+        }
+
+        long number(String name) {
+            return Long.parseLong(setting(name));
+        }
+    }
+
+    private final GokafkaClient client;
+    private final String group;
+    private final List<String> warnings = new ArrayList<>();
+
+    QueueSetup(GokafkaClient client, String group) {
+        this.client = client;
+        this.group = group;
+    }
+
+    /** {@code given} has the group's settings that flags name. */
+    Result run(Optional<String> named, Optional<Integer> partitions, Map<String, String> given) {
+        Optional<GroupType> type = ShareGroups.typeOf(client, group);
+        if (type.filter(found -> found != GroupType.SHARE).isPresent()) {
+            throw CliException.failed(
+                    "'" + Texts.printable(group) + "' is a consumer group; choose another name for the queue");
+        }
+        List<DescribeConfig.Entry> before = client.groups().settings(group);
+        SequencedSet<String> topics = type.isEmpty() ? new LinkedHashSet<>() : topicsOf(valuesOf(before));
+        String topic = TargetOptions.checkedTopic(named.orElse(topics.isEmpty() ? group : topics.getFirst()));
+        if (topics.add(topic) && topics.size() > 1) {
+            warnings.add("the queue has these topics now: " + String.join(", ", topics));
+        }
+        String prefix = deadLetterPrefix();
+        Map<String, String> changed = changedSettings(before, given, prefix);
+        Map<String, String> settings = valuesOf(before);
+        settings.putAll(changed);
+        String letters = settings.getOrDefault(DeadLetter.TOPIC_SETTING, "");
+        checkDeadLetterTopic(letters, topic, prefix);
+        List<Change> changes = changed.entrySet().stream()
+                .map(each -> set(each.getKey(), each.getValue()))
+                .toList();
+        // Earlier versions lack the setting.
+        List<Change> listing =
+                settings.containsKey(TOPICS) ? List.of(set(TOPICS, String.join(",", topics))) : List.of();
+        client.groups()
+                .checkSettings(
+                        group, Stream.concat(changes.stream(), listing.stream()).toList());
+
+        Metadata.Topic jobs = ensure(topic, partitions.orElse(0), Map.of());
+        Map<String, String> ofJobs = valuesOf(client.topics().settings(topic));
+        warnAbout(jobs, ofJobs, partitions);
+        long maxBytes = Math.clamp(
+                LETTER_FACTOR * Long.parseLong(ofJobs.getOrDefault(MAX_BYTES, "0")), SMALLEST_BATCH, LARGEST_BATCH);
+        var _ = ensure(
+                letters,
+                1,
+                Map.of(
+                        DeadLetter.TOPIC_SWITCH,
+                        "true",
+                        "cleanup.policy",
+                        "delete",
+                        "retention.ms",
+                        "-1",
+                        "retention.bytes",
+                        "-1",
+                        MAX_BYTES,
+                        Long.toString(maxBytes)));
+        client.groups().alterSettings(group, changes);
+        if (settings.getOrDefault(START, "").equals("earliest")) {
+            ShareGroups.beginUnused(client, group, jobs, new ListOffsets.Query.Earliest());
+        } else {
+            warnings.add("the group keeps its setting " + START + "=" + settings.get(START)
+                    + ", so it may skip earlier jobs");
+            if (type.isEmpty()) {
+                client.queues().reset(group, Map.of());
+            }
+        }
+        // Last, so that the brokers do not give the group its offsets before the reset above.
+        if (!listing.isEmpty()) {
+            client.groups().alterSettings(group, listing);
+        }
+        return new Result(type.isEmpty(), topic, settings, warnings);
+    }
+
+    private static Change set(String name, String value) {
+        return new Change(name, AlterTopicConfig.Operation.SET, Optional.of(value));
+    }
+
+    /** A group without a list of topics has the topics that its workers have read. */
+    private SequencedSet<String> topicsOf(Map<String, String> settings) {
+        String listed = settings.getOrDefault(TOPICS, "");
+        Stream<String> topics = listed.isEmpty()
+                ? client.queues().figures(group).stream().map(QueueFigures::topic)
+                : Stream.of(listed.split(",")).map(String::strip);
+        return topics.filter(name -> !name.isEmpty()).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** A flag comes first, then a value that the group has, then the default of a queue. */
+    private Map<String, String> changedSettings(
+            List<DescribeConfig.Entry> before, Map<String, String> given, String prefix) {
+        Map<String, String> now = valuesOf(before);
+        now.putAll(given);
+        long maxPause = Long.parseLong(now.getOrDefault(MAX_PAUSE, "0"));
+        Map<String, String> changed = new TreeMap<>(Map.of(
+                START,
+                "earliest",
+                "share.isolation.level",
+                "read_committed",
+                PAUSE,
+                Long.toString(Math.min(1000, maxPause)),
+                DeadLetter.TOPIC_SETTING,
+                prefix + group,
+                "errors.deadletterqueue.copy.record.enable",
+                "true"));
+        if (Long.parseLong(now.getOrDefault(PAUSE, "0")) > maxPause) {
+            changed.put(MAX_PAUSE, now.getOrDefault(PAUSE, "0"));
+        }
+        before.stream()
+                .filter(each -> each.source() == DescribeConfig.Source.GROUP
+                        && !each.value().orElse("").isBlank())
+                .forEach(each -> changed.remove(each.name()));
+        changed.putAll(given);
+        return changed;
+    }
+
+    /** The default holds when the brokers do not tell their settings to this user, or are too old to. */
+    private String deadLetterPrefix() {
+        String usual = "dlq.";
+        try {
+            return client.brokers().list().stream()
+                    .filter(BrokerInfo::alive)
+                    .findFirst()
+                    .map(broker -> valuesOf(client.brokers().settings(Optional.of(broker.id())))
+                            .getOrDefault("dead-letter-topic-prefix", usual))
+                    .orElse(usual);
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.CLUSTER_DENIED && e.code() != ErrorCode.UNSUPPORTED) {
+                throw e;
+            }
+            return usual;
+        }
+    }
+
+    private void checkDeadLetterTopic(String letters, String topic, String prefix) {
+        if (TopicNames.problem(letters).isPresent() || !letters.startsWith(prefix) || letters.equals(topic)) {
+            throw CliException.usage("'" + Texts.printable(letters)
+                    + "' cannot be the dead-letter topic; give --dead-letter-topic a topic name that begins with '"
+                    + prefix + "', and is not the topic of the jobs");
+        }
+        if (find(letters)
+                .filter(found -> !Boolean.parseBoolean(found.configs()
+                        .getOrDefault(DeadLetter.TOPIC_SWITCH, "")
+                        .strip()))
+                .isPresent()) {
+            throw CliException.failed("topic " + letters
+                    + " exists, and takes no dead letters; give another --dead-letter-topic, or run: gokafka topics alter "
+                    + letters + " --config " + DeadLetter.TOPIC_SWITCH + "=true");
+        }
+    }
+
+    private void warnAbout(Metadata.Topic jobs, Map<String, String> settings, Optional<Integer> partitions) {
+        if (settings.getOrDefault("cleanup.policy", "").contains("compact")) {
+            warnings.add("topic " + jobs.name()
+                    + " is compacted, so a job that waits is deleted when a later job has its key");
+        }
+        if (partitions.filter(wanted -> wanted != jobs.partitions().size()).isPresent()) {
+            warnings.add("topic " + jobs.name() + " exists, and keeps its "
+                    + Amounts.plural(jobs.partitions().size(), "partition"));
+        }
+    }
+
+    /** A topic that exists needs no right to create it. */
+    private Metadata.Topic ensure(String topic, int partitions, Map<String, String> settings) {
+        try {
+            return find(topic).orElseGet(() -> client.topics().create(topic, partitions, 0, settings));
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.TOPIC_EXISTS) {
+                throw e;
+            }
+            return client.topics().describe(topic);
+        }
+    }
+
+    private Optional<Metadata.Topic> find(String topic) {
+        try {
+            return Optional.of(client.topics().describe(topic));
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNKNOWN_TOPIC) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static Map<String, String> valuesOf(List<DescribeConfig.Entry> settings) {
+        Map<String, String> values = new HashMap<>();
+        settings.forEach(each -> each.value().ifPresent(value -> values.put(each.name(), value.strip())));
+        return values;
+    }
+}

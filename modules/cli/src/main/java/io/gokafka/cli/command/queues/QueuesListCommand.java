@@ -1,0 +1,54 @@
+package io.gokafka.cli.command.queues;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.command.groups.QueueViews;
+import io.gokafka.cli.command.groups.ShareGroups;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the share groups with their figures. */
+public final class QueuesListCommand implements Command {
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<QueueViews.Queue> queues = client.groups().list().stream()
+                    .filter(group -> group.type() == GroupType.SHARE)
+                    .flatMap(group -> describe(client, group.name()).stream())
+                    .toList();
+            output.show(invocation.out(), () -> QueueViews.list(queues), json -> {
+                json.array();
+                queues.forEach(queue -> QueueViews.json(json, queue));
+                json.endArray();
+            });
+        }
+        return ExitCode.OK;
+    }
+
+    /** Empty for a group that was deleted meanwhile, or that the user may only list. */
+    private static Optional<QueueViews.Queue> describe(GokafkaClient client, String group) {
+        try {
+            return Optional.of(ShareGroups.describe(client, client.groups().describe(group)));
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNKNOWN_GROUP && e.code() != ErrorCode.GROUP_DENIED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+}

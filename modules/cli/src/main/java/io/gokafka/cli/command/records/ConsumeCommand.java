@@ -1,0 +1,222 @@
+package io.gokafka.cli.command.records;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.request.Isolation;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.shared.TargetOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.schema.RecordDecoder;
+import io.gokafka.cli.text.RecordTemplate;
+import io.gokafka.cli.text.StartPosition;
+import io.gokafka.client.Consumer;
+import io.gokafka.client.ConsumerConfig;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.StartFrom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Reads records: of a partition, of all partitions of a topic, or as a member of a group. */
+public final class ConsumeCommand implements Command {
+    /** Large polls, as each costs a look at the positions; bytes are what bounds them. */
+    private static final int POLL_RECORDS = 10_000;
+
+    @ParametersDelegate
+    private final TargetOptions targetOptions = new TargetOptions();
+
+    @Parameter(
+            names = "--group",
+            order = 3,
+            placeholder = "NAME",
+            description =
+                    "Read as a member of this group, from its committed offsets on, and commit what was written out")
+    private @Nullable String group;
+
+    @Parameter(
+            names = "--from",
+            order = 4,
+            placeholder = "beginning|end|OFFSET|TIME",
+            description =
+                    "Where to begin (default beginning); a time is 2025-06-01T12:00:00Z or a time ago, as -1h; with"
+                            + " --group beginning or end, where it has no committed offset")
+    private @Nullable String from;
+
+    @Parameter(names = "--max-messages", order = 5, placeholder = "N", description = "Stop after N records")
+    private @Nullable Long maxMessages;
+
+    @Parameter(
+            names = "--follow",
+            order = 6,
+            description = "Wait for new records until Ctrl-C, instead of stopping at the current end")
+    private boolean follow;
+
+    @Parameter(
+            names = "--format",
+            order = 7,
+            placeholder = "FORMAT",
+            description =
+                    "What to show of a record: fields as key,offset,partition,timestamp,headers,value, or a template"
+                            + " as '%p %o %k %v' (default value)")
+    private @Nullable String format;
+
+    @Parameter(
+            names = "--isolation",
+            order = 8,
+            placeholder = "read_uncommitted|read_committed",
+            description =
+                    "read_committed: only records of committed transactions, and those without one (default: all)")
+    private Isolation isolation = Isolation.READ_UNCOMMITTED;
+
+    @Parameter(
+            names = "--decode",
+            order = 7,
+            description = "Show each key and value that begins with a schema id as JSON")
+    private boolean decode;
+
+    @ParametersDelegate
+    private final FilterOptions filter = new FilterOptions();
+
+    @ParametersDelegate
+    private final QueueOptions queue = new QueueOptions();
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        TargetOptions.Target target = targetOptions.resolve(connection, invocation.plain());
+        invocation.plain().end();
+        Optional<StartPosition> start = start();
+        checkTogether(start);
+        checkQueue(target, start);
+        LateClient late = new LateClient(connection, invocation, Duration.ofSeconds(30));
+        RecordDecoder decoder = new RecordDecoder(late::codec);
+        Predicate<Record> wanted = filter.wanted(
+                group != null,
+                decode ? Optional.of(decoder) : Optional.empty(),
+                invocation.terminal().err());
+        List<OffsetRange> ranges =
+                filter.ranges(start.isPresent() || target.partition().isPresent(), group != null, follow);
+        RecordSink sink = sink(invocation, decoder);
+        try (GokafkaClient client = late.get()) {
+            if (queue.isSet()) {
+                new QueueReading(invocation, client, sink, queue, target.topic()).run(start, follow);
+            } else {
+                read(
+                        invocation,
+                        client,
+                        sink,
+                        new Reading.Plan(target, start, group != null, follow, isolation, ranges, wanted));
+            }
+            tellIfNothing(invocation.terminal(), sink);
+        } finally {
+            sink.end();
+        }
+        return ExitCode.OK;
+    }
+
+    private void read(Invocation invocation, GokafkaClient client, RecordSink sink, Reading.Plan plan) {
+        try (Consumer consumer = client.consumer(consumerConfig(plan.start()))) {
+            Reading reading = new Reading(client, consumer, sink, plan);
+            reading.begin(); // until then there is nothing to write out or to commit when it is stopped
+            invocation.stop().onStop(reading::stop, Duration.ofSeconds(5));
+            reading.run();
+        }
+    }
+
+    private void checkQueue(TargetOptions.Target target, Optional<StartPosition> start) {
+        queue.check();
+        queue.exclude(group != null, "--group", "a share group is named by --queue alone");
+        queue.exclude(filter.isSet(), "--offsets, --search or --filter", "a worker takes every record that it gets");
+        queue.exclude(target.partition().isPresent(), "a partition", "the group assigns the partitions");
+        queue.exclude(
+                isolation != Isolation.READ_UNCOMMITTED,
+                "--isolation",
+                "set share.isolation.level by 'gokafka groups alter'");
+        queue.exclude(
+                start.filter(StartPosition.AtOffset.class::isInstance).isPresent(),
+                "--from OFFSET",
+                "move the group by 'gokafka groups reset'");
+    }
+
+    /** Consumers of other tools wait; somebody who looks at a screen may think that this one does not work. */
+    private void tellIfNothing(Terminal terminal, RecordSink sink) {
+        if (!follow && sink.isEmpty() && Terminal.errorIsScreen()) {
+            terminal.err().println("gokafka: there is no record to read yet; --follow waits for new ones");
+        }
+    }
+
+    private Optional<StartPosition> start() {
+        if (from == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(StartPosition.parse(from, Clock.system(ZoneId.systemDefault())));
+        } catch (IllegalArgumentException e) {
+            throw CliException.usage("--from: " + e.getMessage());
+        }
+    }
+
+    private void checkTogether(Optional<StartPosition> start) {
+        boolean exact = start.filter(s -> s instanceof StartPosition.AtOffset || s instanceof StartPosition.AtTime)
+                .isPresent();
+        if (group != null && exact) {
+            throw CliException.usage(
+                    "--from takes beginning or end with --group, for partitions without a committed offset;"
+                            + " move the group by 'gokafka groups reset'");
+        }
+        if (group != null && group.isEmpty()) {
+            throw CliException.usage("--group is empty; give the group's name");
+        }
+        if (format != null && output.isJson() && !format.equals("json")) {
+            throw CliException.usage("--format and --output json exclude each other; JSON has all fields");
+        }
+    }
+
+    /** Also by {@code --format json}, as other tools have it. */
+    private boolean isJson() {
+        return output.isJson() || "json".equals(format);
+    }
+
+    private RecordSink sink(Invocation invocation, RecordDecoder decoder) {
+        long limit = maxMessages == null ? Long.MAX_VALUE : maxMessages;
+        try {
+            RecordTemplate template = format == null || isJson() ? RecordTemplate.VALUE : RecordTemplate.parse(format);
+            if (decode) {
+                return isJson()
+                        ? RecordSink.decodedJson(invocation.terminal(), limit, decoder)
+                        : RecordSink.decodedText(invocation.terminal(), limit, template, decoder);
+            }
+            return isJson()
+                    ? RecordSink.json(invocation.terminal(), limit)
+                    : RecordSink.text(invocation.terminal(), limit, template);
+        } catch (IllegalArgumentException e) {
+            throw CliException.usage("--format: " + e.getMessage());
+        }
+    }
+
+    /** Without commits of its own: an offset is committed once its record has been written out, not when it was read. */
+    private ConsumerConfig consumerConfig(Optional<StartPosition> start) {
+        boolean atEnd = start.filter(s -> s instanceof StartPosition.End).isPresent();
+        ConsumerConfig config = ConsumerConfig.defaults()
+                .withAutoCommit(false)
+                .withMaxPollRecords(POLL_RECORDS)
+                .withIsolation(isolation)
+                .withStartFrom(atEnd ? StartFrom.LATEST : StartFrom.EARLIEST);
+        return group == null ? config : config.withGroup(group);
+    }
+}

@@ -1,0 +1,123 @@
+package io.gokafka.cli.command.records;
+
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ErrorReport;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.Progress;
+import io.gokafka.client.Producer;
+import io.gokafka.client.ProducerRecord;
+import io.gokafka.client.RecordMetadata;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends many records, and knows what became of them. Memory is bounded by the producer, whose {@code send} blocks while too much is
+ * under way; of a record that is answered nothing is kept.
+ *
+ * <p>For one thread; the producer counts on others.
+ */
+final class Deliveries {
+    private final Producer producer;
+    private final Progress progress;
+    private final AtomicLong records = new AtomicLong();
+    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicReference<@Nullable Undelivered> firstFailure = new AtomicReference<>();
+    private long sent;
+
+    /**
+     * A record that was not delivered.
+     *
+     * @param index how many were sent before it
+     * @param line the number of its line
+     * @param cause why
+     */
+    private record Undelivered(long index, long line, Throwable cause) {}
+
+    Deliveries(Producer producer, Progress progress) {
+        this.producer = producer;
+        this.progress = progress;
+    }
+
+    /**
+     * Sends a record.
+     *
+     * @param line the number of its line, for messages
+     */
+    void send(ProducerRecord record, long line) {
+        long index = sent++;
+        int size = length(record.key()) + length(record.value());
+        CompletableFuture<RecordMetadata> sending = producer.send(record);
+        var _ = sending.whenComplete((place, failure) -> {
+            if (failure == null) {
+                records.incrementAndGet();
+                bytes.addAndGet(size);
+            } else {
+                fail(new Undelivered(index, line, failure));
+            }
+        });
+        progress.update(records.get(), bytes.get());
+    }
+
+    private void fail(Undelivered failure) {
+        firstFailure.accumulateAndGet(
+                failure, (known, other) -> known != null && known.index() < failure.index() ? known : other);
+    }
+
+    /** Whether one was not delivered: no more should be sent, as they would leave a gap. */
+    boolean failed() {
+        return firstFailure.get() != null;
+    }
+
+    /** Waits for what is under way; throws if not all were delivered. */
+    void end() {
+        producer.flush();
+        progress.end();
+        Undelivered failure = firstFailure.get();
+        if (failure != null) {
+            throw withOutcome(failure);
+        }
+    }
+
+    /** No more records can be had or sent: waits for what is under way, and adds to the failure what became of it. */
+    CliException cutShort(RuntimeException failure, long line) {
+        producer.flush();
+        progress.end();
+        fail(new Undelivered(sent, line, failure));
+        return withOutcome(Objects.requireNonNull(firstFailure.get()));
+    }
+
+    /** For people: how much is safe. */
+    String outcome() {
+        long safe = records();
+        return safe == 0
+                ? "no record was acknowledged"
+                : Amounts.plural(safe, "record") + " (" + Amounts.bytes(bytes()) + ") acknowledged";
+    }
+
+    private CliException withOutcome(Undelivered failure) {
+        ErrorReport report = ErrorReport.of(failure.cause());
+        // Only where all records before the line are written, and none behind it, is there a place to go on.
+        boolean goesOn = records() > 0 && records() == failure.index() && report.exitCode() == ExitCode.FAILED;
+        String next = goesOn
+                ? "; these stand before line " + failure.line() + ": mend that, and go on by --from-line "
+                        + failure.line()
+                : "";
+        return CliException.of(report.exitCode(), report.message() + "; " + outcome() + next, failure.cause());
+    }
+
+    long records() {
+        return records.get();
+    }
+
+    long bytes() {
+        return bytes.get();
+    }
+
+    private static int length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+}

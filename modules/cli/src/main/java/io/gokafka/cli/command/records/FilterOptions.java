@@ -1,0 +1,112 @@
+package io.gokafka.cli.command.records;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.search.RecordSearch;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.schema.RecordDecoder;
+import io.gokafka.cli.text.Decoding;
+import io.gokafka.cli.text.Texts;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Which records {@code consume} prints. The console's "Copy as command" writes these flags, and both use the same search. */
+final class FilterOptions {
+    @Parameter(
+            names = "--offsets",
+            order = 9,
+            placeholder = "RANGES",
+            description = "Read only these offsets, as 0:10-19,1:5- (PARTITION:FIRST-LAST; without LAST up to the end)")
+    private @Nullable String offsets;
+
+    @Parameter(
+            names = "--search",
+            order = 10,
+            placeholder = "TEXT",
+            description = "Print only records that contain this text, in any case")
+    private @Nullable String search;
+
+    @Parameter(names = "--regex", order = 11, description = "The text of --search is a regular expression of RE2")
+    private boolean isRegex;
+
+    @Parameter(
+            names = "--in",
+            order = 12,
+            placeholder = "all|key|value|headers",
+            description = "Where --search looks (default all)")
+    private RecordSearch.Part in = RecordSearch.Part.ALL;
+
+    @Parameter(
+            names = "--filter",
+            order = 13,
+            placeholder = "CONDITIONS",
+            description = "Print only records whose JSON fields match, as 'customer.country = DE and total > 100'")
+    private @Nullable String filter;
+
+    private boolean hasReported;
+
+    /** Whether a flag chooses among the records. */
+    boolean isSet() {
+        return offsets != null || search != null || filter != null;
+    }
+
+    /** Empty without {@code --offsets}. {@code isPlaced} says whether other flags name a partition or a start. */
+    List<OffsetRange> ranges(boolean isPlaced, boolean inGroup, boolean follows) {
+        if (offsets == null) {
+            return List.of();
+        }
+        if (isPlaced || inGroup) {
+            throw CliException.usage(
+                    "--offsets names the partitions and where to begin; leave out the partition, --from and --group");
+        }
+        List<OffsetRange> ranges = OffsetRange.parse(offsets);
+        if (follows && ranges.stream().anyMatch(range -> range.last().isPresent())) {
+            throw CliException.usage("--follow has no last offset; write each range of --offsets as 0:10-");
+        }
+        return ranges;
+    }
+
+    /** The records to print. The search looks at the JSON that {@code decoder} gives, and else at the bytes. */
+    Predicate<Record> wanted(boolean inGroup, Optional<RecordDecoder> decoder, PrintStream err) {
+        if (search == null && (isRegex || in != RecordSearch.Part.ALL)) {
+            throw CliException.usage("--regex and --in belong to --search; give the text to search for");
+        }
+        RecordSearch wanted = compile();
+        if (wanted.findsAll()) {
+            return _ -> true;
+        }
+        if (inGroup) {
+            throw CliException.usage(
+                    "with --search or --filter the group would pass records that are not printed; leave out --group");
+        }
+        return record -> wanted.test(
+                () -> text(record.key(), decoder.map(each -> each.key(record)).orElse(Decoding.PLAIN), err),
+                () -> text(
+                        record.value(), decoder.map(each -> each.value(record)).orElse(Decoding.PLAIN), err),
+                record.headers());
+    }
+
+    private RecordSearch compile() {
+        try {
+            return new RecordSearch(
+                    Objects.requireNonNullElse(search, ""), isRegex, in, Objects.requireNonNullElse(filter, ""));
+        } catch (RequestException e) {
+            throw CliException.usage(e.failure().message());
+        }
+    }
+
+    /** A record that is not printed would not show that it could not be decoded, so the first failure is reported. */
+    private @Nullable String text(byte @Nullable [] bytes, Decoding decoding, PrintStream err) {
+        if (decoding instanceof Decoding.Failed failed && !hasReported) {
+            hasReported = true;
+            err.println("gokafka: records that cannot be decoded are searched as bytes; the first: "
+                    + Texts.printable(failed.reason()));
+        }
+        return decoding instanceof Decoding.Json decoded ? decoded.json() : RecordSearch.text(bytes);
+    }
+}

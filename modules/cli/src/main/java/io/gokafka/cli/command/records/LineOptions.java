@@ -1,0 +1,176 @@
+package io.gokafka.cli.command.records;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.io.RecordLines;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.text.Texts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Which lines are records, and how. */
+final class LineOptions {
+    /** A file up to this size is read before anything is written, so that a line that is no record costs nothing. */
+    private static final long CHECKED_BYTES = 64 << 20;
+
+    @Parameter(
+            names = "--file",
+            order = 3,
+            placeholder = "FILE",
+            description = "Read records from this file, one a line, instead of from standard input")
+    private @Nullable Path file;
+
+    @Parameter(
+            names = "--key-separator",
+            order = 5,
+            placeholder = "TEXT",
+            description = "What stands between key and value in each line; \\t is a tab")
+    private @Nullable String keySeparator;
+
+    @Parameter(
+            names = "--raw",
+            order = 8,
+            description = "Take the bytes of each line as they are, also a byte order mark, UTF-16, carriage returns"
+                    + " and blank lines at the end")
+    private boolean raw;
+
+    @Parameter(
+            names = "--from-line",
+            order = 9,
+            placeholder = "N",
+            description = "Begin at this line, to resume after a failure (default 1)")
+    private @Nullable Long fromLine;
+
+    @Parameter(
+            names = "--input",
+            order = 10,
+            placeholder = "text|json",
+            description = "Whether each line is a value, or a record as 'consume --output json' writes it, with key,"
+                    + " headers and timestamp (default text)")
+    private @Nullable Input input;
+
+    @Parameter(
+            names = "--keep-partitions",
+            order = 11,
+            description = "With --input json: write each record to the partition that its line names")
+    private boolean keepsPartitions;
+
+    /** What a line is. */
+    enum Input {
+        TEXT,
+        JSON
+    }
+
+    boolean isJson() {
+        return input == Input.JSON;
+    }
+
+    /** Whether the user has left it to the default what a line is. */
+    boolean isInputUnsaid() {
+        return input == null && !raw && keySeparator == null;
+    }
+
+    boolean keepsPartitions() {
+        return keepsPartitions;
+    }
+
+    /** What is read, for messages. */
+    String source() {
+        return file == null ? "standard input" : file.toString();
+    }
+
+    boolean hasFile() {
+        return file != null;
+    }
+
+    boolean hasKeys() {
+        return keySeparator != null;
+    }
+
+    /** Refuses what a record that is an argument cannot go with. */
+    void checkUnused() {
+        if (file != null) {
+            throw CliException.usage("a value and --file exclude each other; leave out one of them");
+        }
+        if (keySeparator != null) {
+            throw CliException.usage(
+                    "--key-separator is for lines of a file or of standard input; give --key KEY instead");
+        }
+        if (raw || fromLine != null) {
+            throw CliException.usage(
+                    "--raw and --from-line are for lines of a file or of standard input; leave them out");
+        }
+        if (isJson() || keepsPartitions) {
+            throw CliException.usage(
+                    "--input json and --keep-partitions are for lines of a file or of standard input; leave them out");
+        }
+    }
+
+    /** Refuses what cannot go together, and a file that is not there. */
+    void check() throws IOException {
+        if (isJson() && (keySeparator != null || raw)) {
+            throw CliException.usage("--input json has its own keys and encoding; leave out --key-separator and --raw");
+        }
+        if (keepsPartitions && !isJson()) {
+            throw CliException.usage("--keep-partitions needs --input json");
+        }
+        if (fromLine != null && fromLine < 1) {
+            throw CliException.usage("--from-line: " + fromLine + " is no line; lines are counted from 1");
+        }
+        separator();
+        if (file != null && !Files.exists(file)) {
+            throw new NoSuchFileException(file.toString());
+        }
+        if (file != null && Files.isDirectory(file)) {
+            throw CliException.failed(file + " is a folder; give a file");
+        }
+    }
+
+    /** Whether the input can be read twice, and is small enough for that. */
+    boolean canBeCheckedFirst() throws IOException {
+        return file != null && Files.isRegularFile(file) && Files.size(file) <= CHECKED_BYTES;
+    }
+
+    /** The lines, from the first one that is wanted. */
+    RecordLines open(InputStream in, boolean isTyped, Consumer<String> notes) {
+        RecordLines lines = new RecordLines(in, new RecordLines.Form(source(), separator(), raw, isTyped), notes);
+        lines.skipTo(fromLine == null ? 1 : fromLine);
+        return lines;
+    }
+
+    InputStream stream(Terminal terminal) throws IOException {
+        return file == null ? terminal.in() : Files.newInputStream(file);
+    }
+
+    /** How much of {@link #stream} is read, 0 to 1; 0 for what has no size. */
+    double partRead(InputStream in) {
+        try {
+            int left = file == null || !Files.isRegularFile(file) ? 0 : in.available(); // tells no more than 2 GiB
+            return file == null || left == 0 || left == Integer.MAX_VALUE ? 0 : 1 - (double) left / Files.size(file);
+        } catch (IOException _) {
+            return 0; // only the estimate is lost
+        }
+    }
+
+    private Optional<byte[]> separator() {
+        if (keySeparator == null) {
+            return Optional.empty();
+        }
+        try {
+            byte[] bytes = Texts.unescaped(keySeparator).getBytes(StandardCharsets.UTF_8);
+            if (bytes.length > 0) {
+                return Optional.of(bytes);
+            }
+        } catch (IllegalArgumentException e) {
+            throw CliException.usage("--key-separator: " + e.getMessage());
+        }
+        throw CliException.usage("--key-separator is empty; give at least one character");
+    }
+}

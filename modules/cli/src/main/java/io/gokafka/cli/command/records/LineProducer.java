@@ -1,0 +1,211 @@
+package io.gokafka.cli.command.records;
+
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.shared.TargetOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.io.RecordLines;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.schema.PartEncoder;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonRecord;
+import io.gokafka.cli.text.Progress;
+import io.gokafka.client.Producer;
+import io.gokafka.client.ProducerRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a record for each line of a file or of standard input, and tells the user how far it is and what came of it. */
+final class LineProducer {
+    private static final String NOTHING_WRITTEN = "; nothing was written";
+    private static final Pattern OUTPUT_OF_CONSUME =
+            Pattern.compile("\\{\"topic\":\"[^\"]+\",\"partition\":\\d+,\"offset\":\\d+,\"timestamp\":");
+
+    private final LineOptions options;
+    private final OutputOptions output;
+    private final RecordMaker maker;
+    private final Invocation invocation;
+    private final Terminal terminal;
+    private final boolean typed;
+    private final byte @Nullable [] key;
+
+    /** A file is read twice, and each note is told once. */
+    private final Set<String> told = new HashSet<>();
+
+    private boolean hasLookedAtForm;
+
+    /**
+     * Prepares the writing.
+     *
+     * @param key that of each record, unless the lines have keys
+     */
+    LineProducer(
+            LineOptions options,
+            OutputOptions output,
+            RecordMaker maker,
+            byte @Nullable [] key,
+            Invocation invocation) {
+        this.key = key;
+        this.options = options;
+        this.output = output;
+        this.maker = maker;
+        this.invocation = invocation;
+        terminal = invocation.terminal();
+        typed = !options.hasFile() && terminal.source() == Terminal.Source.KEYBOARD;
+    }
+
+    /** Reads a small file once without writing, so that the user learns of its faults before any record is written. */
+    void checkFile() throws IOException {
+        if (!options.canBeCheckedFirst()) {
+            return;
+        }
+        try (InputStream in = options.stream(terminal)) {
+            RecordLines lines = options.open(in, false, this::note);
+            for (var line = lines.next(); line != null; line = lines.next()) {
+                if (isRecord(line)) {
+                    var _ = record(line);
+                }
+            }
+        } catch (CliException e) {
+            String message = String.valueOf(e.getMessage());
+            throw message.endsWith(NOTHING_WRITTEN) ? e : CliException.of(e.exitCode(), message + NOTHING_WRITTEN, e);
+        }
+    }
+
+    /** Writes all of them. */
+    void run(Producer producer) throws IOException {
+        if (typed) {
+            greet();
+        }
+        Progress progress = typed
+                ? Progress.silent(terminal.err(), System::nanoTime)
+                : new Progress(terminal.err(), Terminal.errorIsScreen(), System::nanoTime);
+        Deliveries deliveries = new Deliveries(producer, progress);
+        invocation.stop().onStop(() -> tell("stopped; " + deliveries.outcome()), Duration.ZERO);
+        try (InputStream in = options.stream(terminal)) {
+            progress.estimateBy(() -> options.partRead(in));
+            send(options.open(in, typed, this::note), deliveries);
+        }
+        deliveries.end();
+        if (deliveries.records() == 0) {
+            whyNothing().ifPresent(why -> tell("no record was written: " + why));
+        }
+        summarise(deliveries, progress.elapsed());
+    }
+
+    private void send(RecordLines lines, Deliveries deliveries) {
+        try {
+            // Before the next line is waited for: it may never come, and nobody would be told of a failure.
+            while (!deliveries.failed()) {
+                var line = lines.next();
+                if (line == null) {
+                    break;
+                }
+                if (isRecord(line)) {
+                    deliveries.send(record(line), line.number());
+                }
+            }
+        } catch (RuntimeException e) {
+            throw deliveries.cutShort(e, lines.number());
+        }
+    }
+
+    private boolean isRecord(RecordLines.Line line) {
+        boolean isJson = options.isJson() || (maker.values().hasSchema() && !options.hasKeys());
+        return !isJson || line.value().length > 0;
+    }
+
+    private ProducerRecord record(RecordLines.Line line) {
+        try {
+            return encoded(line);
+        } catch (PartEncoder.Misfit e) {
+            throw CliException.failed("line " + line.number() + " of " + options.source() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private ProducerRecord encoded(RecordLines.Line line) {
+        if (!options.isJson()) {
+            noteOutputOfConsume(line);
+            return maker.make(options.hasKeys() ? line.key() : key, line.value());
+        }
+        try {
+            return maker.make(
+                    JsonRecord.parse(
+                            line.value(),
+                            maker.keys().hasSchema(),
+                            maker.values().hasSchema()),
+                    options.keepsPartitions());
+        } catch (IllegalArgumentException e) {
+            throw CliException.failed(
+                    "line " + line.number() + " of " + options.source() + " is no record for --input json: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    private void noteOutputOfConsume(RecordLines.Line line) {
+        if (hasLookedAtForm) {
+            return;
+        }
+        hasLookedAtForm = true;
+        String beginning = new String(line.value(), 0, Math.min(line.value().length, 400), StandardCharsets.UTF_8);
+        if (options.isInputUnsaid() && OUTPUT_OF_CONSUME.matcher(beginning).lookingAt()) {
+            note(options.source() + " looks like the output of 'consume --output json', and each whole line is written"
+                    + " as a value; --input json restores the records, and --input text omits this note");
+        }
+    }
+
+    private void note(String message) {
+        if (told.add(message)) {
+            tell(message);
+        }
+    }
+
+    private void greet() {
+        TargetOptions.Target target = maker.target();
+        String where = target.partition().isPresent()
+                ? "partition " + target.partition().getAsInt() + " of " + target.topic()
+                : target.topic();
+        terminal.err()
+                .println("reading records for " + where + " from standard input, one a line; end with Ctrl-D"
+                        + target.doubt().map(doubt -> "\n(" + doubt + ")").orElse(""));
+    }
+
+    private Optional<String> whyNothing() {
+        if (options.hasFile()) {
+            return Optional.empty();
+        }
+        return maker.target()
+                .doubt()
+                .or(() -> Optional.of("standard input is /dev/null; docker exec and kubectl exec need -i")
+                        .filter(_ -> terminal.source() == Terminal.Source.NOTHING));
+    }
+
+    private void tell(String message) {
+        terminal.err().println("gokafka: " + message);
+    }
+
+    private void summarise(Deliveries deliveries, Duration time) {
+        String topic = maker.target().topic();
+        String text = Amounts.plural(deliveries.records(), "record") + " to " + topic + ", "
+                + Amounts.bytes(deliveries.bytes()) + " in " + Amounts.seconds(time) + ", "
+                + Amounts.rate(deliveries.bytes(), time);
+        output.showLine(
+                invocation.out(),
+                text,
+                json -> json.object()
+                        .field("topic", topic)
+                        .field("records", deliveries.records())
+                        .field("bytes", deliveries.bytes())
+                        .name("seconds")
+                        .value(time.toMillis() / 1e3)
+                        .endObject());
+    }
+}

@@ -1,0 +1,127 @@
+package io.gokafka.cli.command.records;
+
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.cli.command.groups.ShareGroups;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.StartPosition;
+import io.gokafka.client.Delivery;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.QueueConfig;
+import io.gokafka.client.QueueConsumer;
+import io.gokafka.client.Receipt;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * {@code consume --queue}: writes the records of a share group out, and acknowledges them after that. So a crash can repeat records, but not lose
+ * them. For one thread.
+ */
+final class QueueReading {
+    private static final int BATCH = 500;
+    private static final Duration WAIT = Duration.ofMillis(500);
+
+    /** Records may wait that this worker does not get: they pause before a retry, or belong to other members. */
+    private static final Duration LONGEST_IDLE = Duration.ofSeconds(10);
+
+    private final Invocation invocation;
+    private final GokafkaClient client;
+    private final RecordSink sink;
+    private final QueueOptions options;
+    private final String topic;
+    private volatile boolean isStopped;
+
+    QueueReading(Invocation invocation, GokafkaClient client, RecordSink sink, QueueOptions options, String topic) {
+        this.invocation = invocation;
+        this.client = client;
+        this.sink = sink;
+        this.options = options;
+        this.topic = topic;
+    }
+
+    /** Without {@code follow}, ends when no record waits or is in flight. */
+    void run(Optional<StartPosition> start, boolean follow) {
+        prepare(start);
+        try (QueueConsumer worker = client.queueConsumer(QueueConfig.of(options.group(), topic))) {
+            invocation.stop().onStop(() -> stop(worker), Duration.ofSeconds(10));
+            long idleSince = System.nanoTime();
+            while (!isStopped && !sink.isFull()) {
+                List<Delivery> deliveries = worker.receive((int) Math.min(BATCH, sink.room()), WAIT);
+                if (!deliveries.isEmpty()) {
+                    hand(deliveries);
+                    idleSince = System.nanoTime();
+                } else if (!follow && (isDrained() || System.nanoTime() - idleSince > LONGEST_IDLE.toNanos())) {
+                    return;
+                }
+            }
+        }
+    }
+
+    private void stop(QueueConsumer worker) {
+        isStopped = true;
+        worker.stop();
+    }
+
+    /** As with {@code --group}, a group that has not read the topic begins at its beginning, unless the user or a setting says otherwise. */
+    private void prepare(Optional<StartPosition> start) {
+        String group = options.group();
+        Metadata.Topic described = client.topics().describe(topic);
+        if (ShareGroups.typeOf(client, group)
+                .filter(type -> type != GroupType.SHARE)
+                .isPresent()) {
+            throw CliException.failed(
+                    "'" + group + "' is a consumer group; use --group, or choose another name for the queue");
+        }
+        if (start.isEmpty()
+                && ShareGroups.ownSetting(client, group, "share.auto.offset.reset")
+                        .isPresent()) {
+            return;
+        }
+        ShareGroups.beginUnused(
+                client,
+                group,
+                described,
+                start.orElseGet(StartPosition.Beginning::new).query());
+    }
+
+    private void hand(List<Delivery> deliveries) {
+        deliveries.forEach(delivery -> sink.write(delivery.record()));
+        sink.flush();
+        List<CompletableFuture<Receipt>> receipts =
+                deliveries.stream().map(this::acknowledge).toList();
+        List<Receipt> doubtful = receipts.stream()
+                .map(CompletableFuture::join)
+                .filter(receipt -> !receipt.isConfirmed())
+                .toList();
+        if (!doubtful.isEmpty()) {
+            invocation
+                    .terminal()
+                    .err()
+                    .println("gokafka: " + Amounts.plural(doubtful.size(), "record")
+                            + " may be delivered again, as the acknowledgement was not confirmed: "
+                            + doubtful.getFirst());
+        }
+    }
+
+    private CompletableFuture<Receipt> acknowledge(Delivery delivery) {
+        return switch (options.verdict()) {
+            case ACCEPT -> delivery.accept();
+            case RELEASE -> delivery.release();
+            case REJECT -> delivery.reject();
+        };
+    }
+
+    /** A record in flight may be on its way to this worker. */
+    private boolean isDrained() {
+        List<QueueFigures> figures = client.queues().figures(options.group()).stream()
+                .filter(each -> each.topic().equals(topic))
+                .toList();
+        return figures.size() >= client.topics().describe(topic).partitions().size()
+                && figures.stream().allMatch(each -> each.waiting() == 0 && each.inFlight() == 0);
+    }
+}

@@ -1,0 +1,59 @@
+package io.gokafka.cli.command.records;
+
+import io.gokafka.api.record.Header;
+import io.gokafka.api.schema.FramedBytes;
+import io.gokafka.cli.command.shared.TargetOptions;
+import io.gokafka.cli.schema.PartEncoder;
+import io.gokafka.cli.text.JsonRecord;
+import io.gokafka.client.ProducerRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes records that have in common where they go and what headers they have.
+ *
+ * @param target where to
+ * @param headers of each of them
+ * @param keys encodes the keys that have a schema; throws {@link PartEncoder.Misfit}
+ * @param values the same for the values
+ */
+record RecordMaker(TargetOptions.Target target, List<Header> headers, PartEncoder keys, PartEncoder values) {
+    ProducerRecord make(byte @Nullable [] key, byte @Nullable [] value) {
+        ProducerRecord record = ProducerRecord.of(
+                target.topic(), keys.encode(key, Optional.empty()), values.encode(value, Optional.empty()));
+        if (!headers.isEmpty()) {
+            record = record.withHeaders(headers);
+        }
+        return target.partition().isPresent()
+                ? record.withPartition(target.partition().getAsInt())
+                : record;
+    }
+
+    /**
+     * The record of a JSON line. The common headers follow the line's own.
+     *
+     * @param keepsPartition whether the line's partition is used, if it names one
+     */
+    ProducerRecord make(JsonRecord line, boolean keepsPartition) {
+        return new ProducerRecord(
+                target.topic(),
+                keepsPartition ? line.partition() : target.partition(),
+                keys.encode(line.key(), line.keySchema()),
+                values.encode(line.value(), line.valueSchema()),
+                Stream.concat(line.headers().stream().filter(header -> !isReplaced(header, line)), headers.stream())
+                        .toList(),
+                line.timestamp());
+    }
+
+    /** An encoded key or value begins with its schema's id. A header that names a schema would make readers take that id for data. */
+    private boolean isReplaced(Header header, JsonRecord line) {
+        return switch (header.key()) {
+            case FramedBytes.KEY_HEADER -> keys.hasSchema() || line.keySchema().isPresent();
+            case FramedBytes.VALUE_HEADER ->
+                values.hasSchema() || line.valueSchema().isPresent();
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,64 @@
+package io.gokafka.cli.command.schemas;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.schema.SchemaFile;
+import io.gokafka.cli.schema.SchemaName;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** How a file is read as a schema. */
+final class SchemaFileOptions {
+    /** The names are the registry's. */
+    enum Type {
+        AVRO,
+        PROTOBUF,
+        JSON
+    }
+
+    @Parameter(
+            names = "--type",
+            order = 10,
+            placeholder = "avro|protobuf|json",
+            description = "The schema's format (default: by the file's name and content)")
+    private @Nullable Type type;
+
+    @Parameter(
+            names = "--reference",
+            order = 11,
+            placeholder = "NAME=SUBJECT[@VERSION]",
+            description = "A registered schema that this one uses, by the type name, import or $ref; may be repeated")
+    private List<String> references = new ArrayList<>();
+
+    boolean isUsed() {
+        return type != null || !references.isEmpty();
+    }
+
+    /** Reads a file, or standard input for {@code -}. */
+    SchemaDefinition read(String file, Terminal terminal) throws IOException {
+        List<SchemaDefinition.Reference> parsed =
+                references.stream().map(SchemaFileOptions::reference).toList();
+        String text = SchemaFile.text(file, terminal.in());
+        String format = Optional.ofNullable(type)
+                .map(Type::name)
+                .or(() -> SchemaFile.type(file, text))
+                .orElseThrow(() -> CliException.usage(
+                        "the format of the schema is not clear; add --type avro, --type protobuf or --type json"));
+        return new SchemaDefinition(format, text, parsed);
+    }
+
+    private static SchemaDefinition.Reference reference(String text) {
+        int equals = text.indexOf('=');
+        if (equals < 1) {
+            throw CliException.usage(
+                    "--reference: '" + text + "' is not NAME=SUBJECT[@VERSION], as money.proto=money@1");
+        }
+        SchemaName.Version target = SchemaName.version("--reference", text.substring(equals + 1));
+        return new SchemaDefinition.Reference(text.substring(0, equals), target.subject(), target.version());
+    }
+}

@@ -1,0 +1,87 @@
+package io.gokafka.cli.command.schemas;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.CheckSchema;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.Schemas;
+import java.io.IOException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Shows whether a subject would accept the schema of a file. Fails when the subject would not. */
+public final class SchemasCheckCommand implements Command {
+    @ParametersDelegate
+    private final SchemaFileOptions file = new SchemaFileOptions();
+
+    @Parameter(
+            names = "--against",
+            order = 12,
+            placeholder = "VERSION",
+            description = "Compare with this version only (default: those that the subject's level names)")
+    private @Nullable Integer against;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws IOException {
+        String subject = invocation.plain().required("SUBJECT");
+        String path = invocation.plain().required("FILE");
+        invocation.plain().end();
+        if (against != null && against < 1) {
+            throw CliException.usage("--against: " + against + " is no version; versions are counted from 1");
+        }
+        SchemaDefinition schema = file.read(path, invocation.terminal());
+        try (GokafkaClient client = connection.connect(invocation)) {
+            CheckSchema.Result result =
+                    client.schemas().check(new CheckSchema(subject, schema, against == null ? 0 : against, false));
+            boolean isCompatible = result.conflicts().isEmpty();
+            boolean isNew = isCompatible && isNew(client.schemas(), subject);
+            output.showLine(invocation.out(), text(subject, result, isNew), json -> {
+                json.object().field("subject", subject).name("compatible").value(isCompatible);
+                json.field("level", result.level().name()).name("newSubject").value(isNew);
+                SchemaViews.conflicts(json, result.conflicts());
+                json.endObject();
+            });
+            return isCompatible ? ExitCode.OK : ExitCode.FAILED;
+        }
+    }
+
+    /** A misspelt subject accepts every schema, so the user is told. */
+    private static boolean isNew(Schemas schemas, String subject) {
+        try {
+            var _ = schemas.latest(subject);
+            return false;
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNKNOWN_SUBJECT) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    private static String text(String subject, CheckSchema.Result result, boolean isNew) {
+        if (isNew) {
+            return "the schema is valid; there is no subject " + subject + " yet to compare it with";
+        }
+        return "the schema is " + (result.conflicts().isEmpty() ? "" : "not ") + "compatible with " + subject
+                + " at level " + result.level()
+                + result.conflicts().stream()
+                        .map(conflict -> "\n- " + Texts.printable(conflict.explanation()))
+                        .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,60 @@
+package io.gokafka.cli.command.schemas;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import org.jspecify.annotations.Nullable;
+
+/** Deletes a subject, or one version. */
+public final class SchemasDeleteCommand implements Command {
+    @Parameter(names = "--version", order = 1, placeholder = "N", description = "Delete only this version")
+    private @Nullable Integer version;
+
+    @Parameter(
+            names = "--permanent",
+            order = 2,
+            description = "Remove for good what is softly deleted already; its records may become unreadable")
+    private boolean permanent;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String subject = invocation.plain().required("SUBJECT");
+        invocation.plain().end();
+        if (version != null && version < 1) {
+            throw CliException.usage("--version: " + version + " is no version; versions are counted from 1");
+        }
+        try (GokafkaClient client = connection.connect(invocation)) {
+            if (version == null) {
+                client.schemas().deleteSubject(subject, permanent);
+            } else {
+                client.schemas().deleteVersion(subject, version, permanent);
+            }
+        }
+        String what = (version == null ? "" : "version " + version + " of ") + "subject " + subject;
+        output.showLine(
+                invocation.out(),
+                permanent
+                        ? "permanently deleted " + what
+                        : "softly deleted " + what + "; its records can still be read",
+                json -> {
+                    json.object().field("deleted", subject);
+                    if (version != null) {
+                        json.field("version", version.longValue());
+                    }
+                    json.name("permanent").value(permanent).endObject();
+                });
+        return ExitCode.OK;
+    }
+}

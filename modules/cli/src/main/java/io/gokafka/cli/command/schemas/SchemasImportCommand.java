@@ -1,0 +1,141 @@
+package io.gokafka.cli.command.schemas;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.broker.registry.OtherRegistry;
+import io.gokafka.broker.registry.RegistryException;
+import io.gokafka.broker.registry.RegistryHttp;
+import io.gokafka.broker.registry.RegistryReader;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.schema.ImportReport;
+import io.gokafka.cli.schema.RegistryImport;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.RegistryConfigFile;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Copies another schema registry. Fails when something could not be copied. */
+public final class SchemasImportCommand implements Command {
+    private static final int MOST_SHOWN = 50;
+    private static final RegistryHttp.Flags FLAGS = new RegistryHttp.Flags("--from", "--source-config");
+
+    @Parameter(
+            names = "--from",
+            order = 1,
+            placeholder = "URL",
+            description = "The other registry's schema.registry.url")
+    private @Nullable String from;
+
+    @Parameter(
+            names = "--source-config",
+            order = 2,
+            placeholder = "FILE",
+            description = "Properties of the other registry's clients: basic.auth.user.info or bearer.auth.token, and"
+                    + " the ssl. settings")
+    private @Nullable Path sourceConfig;
+
+    @Parameter(names = "--dry-run", order = 3, description = "Only show what would be copied, and what conflicts")
+    private boolean dryRun;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        if (from == null) {
+            throw CliException.usage("--from is missing; give the other registry, as --from http://HOST:8081");
+        }
+        String url = from;
+        var _ = reading(() -> RegistryHttp.address(url, FLAGS));
+        RegistryHttp.Login login = Optional.ofNullable(sourceConfig)
+                .map(RegistryConfigFile::read)
+                .map(file -> new RegistryHttp.Login(Optional.of(file.tls()), file.authorization()))
+                .orElse(RegistryHttp.Login.NONE);
+        Duration timeout = connection.timeout().orElse(Duration.ofSeconds(30));
+        try (GokafkaClient client = connection.connect(invocation, timeout)) {
+            OtherRegistry source = reading(() -> {
+                try (RegistryHttp http = new RegistryHttp(url, login, timeout, FLAGS)) {
+                    return new RegistryReader(http, Long.MAX_VALUE).read();
+                }
+            });
+            invocation.stop().onStop(() -> tellStopped(invocation), Duration.ZERO);
+            ImportReport report = new RegistryImport(client.schemas(), source, dryRun).run();
+            output.showLine(invocation.out(), text(report), json -> json(json, report));
+            return report.problems().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+        }
+    }
+
+    private static <T> T reading(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (RegistryException e) {
+            String unchanged = e.getMessage() + "; nothing was imported";
+            throw switch (e.kind()) {
+                case BAD_URL -> CliException.usage(String.valueOf(e.getMessage()));
+                case REFUSED -> CliException.failed(unchanged, e);
+                case NO_ANSWER -> CliException.of(ExitCode.UNREACHABLE, unchanged, e);
+                case INTERRUPTED -> CliException.of(ExitCode.INTERRUPTED, unchanged, e);
+            };
+        }
+    }
+
+    private void tellStopped(Invocation invocation) {
+        if (!dryRun) {
+            invocation
+                    .terminal()
+                    .err()
+                    .println("gokafka: stopped; subjects stay in mode IMPORT until the command is run again");
+        }
+    }
+
+    private String text(ImportReport report) {
+        return (dryRun ? "would import " : "imported ") + Amounts.plural(report.imported(), "version") + ", "
+                + Amounts.plural(report.deleted(), "soft deletion") + " and "
+                + Amounts.plural(report.settings(), "setting")
+                + "; " + Amounts.plural(report.present(), "version") + " had been here already"
+                + list("Notes", report.notes()) + list("Not imported", report.problems());
+    }
+
+    private static String list(String heading, List<String> items) {
+        if (items.isEmpty()) {
+            return "";
+        }
+        return items.stream()
+                        .limit(MOST_SHOWN)
+                        .map(item -> "\n- " + Texts.printable(item))
+                        .collect(Collectors.joining("", "\n\n" + heading + ":", ""))
+                + (items.size() > MOST_SHOWN
+                        ? "\n- and " + (items.size() - MOST_SHOWN) + " more; --output json has all"
+                        : "");
+    }
+
+    private void json(JsonWriter json, ImportReport report) {
+        json.object()
+                .field("imported", report.imported())
+                .field("present", report.present())
+                .field("deleted", report.deleted())
+                .field("settings", report.settings())
+                .strings("notes", report.notes())
+                .strings("problems", report.problems())
+                .name("dryRun")
+                .value(dryRun)
+                .endObject();
+    }
+}

@@ -1,0 +1,87 @@
+package io.gokafka.cli.command.schemas;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.ListSubjects;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the subjects, or the versions of one subject. */
+public final class SchemasListCommand implements Command {
+    @Parameter(names = "--prefix", order = 1, placeholder = "TEXT", description = "Only subjects that begin with this")
+    private String prefix = "";
+
+    @Parameter(names = "--deleted", order = 2, description = "Also what is softly deleted")
+    private boolean deleted;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        @Nullable String subject = invocation.plain().next();
+        invocation.plain().end();
+        if (subject != null && !prefix.isEmpty()) {
+            throw CliException.usage("a subject and --prefix exclude each other; leave out one of them");
+        }
+        try (GokafkaClient client = connection.connect(invocation)) {
+            if (subject == null) {
+                List<ListSubjects.Subject> subjects = client.schemas().subjects(prefix, deleted);
+                output.show(invocation.out(), () -> subjects(subjects), json -> json(json, subjects));
+            } else {
+                List<SchemaVersion> versions = client.schemas().versions(subject, deleted);
+                output.show(invocation.out(), () -> versions(versions), json -> SchemaViews.array(json, versions));
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private static Table subjects(List<ListSubjects.Subject> subjects) {
+        Table table = Table.of("SUBJECT", "TYPE", "VERSIONS", "LATEST", "ID", "COMPATIBILITY", "MODE");
+        subjects.forEach(subject -> table.row(
+                subject.name(),
+                subject.latest().type(),
+                subject.versionCount(),
+                subject.latest().deleted() ? "deleted" : subject.latest().version(),
+                subject.latest().id(),
+                subject.compatibility(),
+                subject.mode()));
+        return table;
+    }
+
+    private static Table versions(List<SchemaVersion> versions) {
+        Table table = Table.of("VERSION", "ID", "TYPE", "REGISTERED", "DELETED");
+        versions.forEach(version -> table.row(
+                version.version(),
+                version.id(),
+                version.type(),
+                Instant.ofEpochMilli(version.registeredAt()).truncatedTo(ChronoUnit.SECONDS),
+                version.deleted() ? "yes" : "no"));
+        return table;
+    }
+
+    private static void json(JsonWriter json, List<ListSubjects.Subject> subjects) {
+        json.array();
+        subjects.forEach(subject -> SchemaViews.fields(json.object(), subject.latest())
+                .field("versions", subject.versionCount())
+                .field("compatibility", subject.compatibility().name())
+                .field("mode", subject.mode().name())
+                .endObject());
+        json.endArray();
+    }
+}

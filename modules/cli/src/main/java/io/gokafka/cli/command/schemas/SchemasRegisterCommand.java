@@ -1,0 +1,54 @@
+package io.gokafka.cli.command.schemas;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.RegisterSchema;
+import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.io.IOException;
+
+/** Adds the schema of a file to a subject. */
+public final class SchemasRegisterCommand implements Command {
+    @ParametersDelegate
+    private final SchemaFileOptions file = new SchemaFileOptions();
+
+    @Parameter(
+            names = "--normalize",
+            order = 12,
+            description = "Sort what has no meaningful order, so that such spellings of a schema get one id")
+    private boolean normalize;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws IOException {
+        String subject = invocation.plain().required("SUBJECT");
+        String path = invocation.plain().required("FILE");
+        invocation.plain().end();
+        SchemaDefinition schema = file.read(path, invocation.terminal());
+        try (GokafkaClient client = connection.connect(invocation)) {
+            RegisterSchema.Result result =
+                    client.schemas().register(new RegisterSchema(subject, schema, normalize, 0, 0));
+            SchemaVersion version = result.version();
+            output.showLine(
+                    invocation.out(),
+                    (result.created() ? "registered " : "the schema is registered already as ")
+                            + SchemaViews.name(version) + " with id " + version.id() + " (" + version.type() + ")",
+                    json -> SchemaViews.fields(json.object(), version)
+                            .name("created")
+                            .value(result.created())
+                            .endObject());
+        }
+        return ExitCode.OK;
+    }
+}

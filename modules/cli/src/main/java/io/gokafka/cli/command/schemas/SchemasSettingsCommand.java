@@ -1,0 +1,119 @@
+package io.gokafka.cli.command.schemas;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.AlterSchemaConfig;
+import io.gokafka.api.request.CompatibilityLevel;
+import io.gokafka.api.request.DescribeSchemaSettings;
+import io.gokafka.api.request.SchemaMode;
+import io.gokafka.api.request.SchemaSettings;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.Schemas;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Shows or changes the settings of a subject, or of the whole registry. */
+public final class SchemasSettingsCommand implements Command {
+    /** A flag's value, as a plain switch could not turn the setting off. */
+    enum Truth {
+        TRUE,
+        FALSE
+    }
+
+    @Parameter(
+            names = "--compatibility",
+            order = 1,
+            placeholder = "LEVEL",
+            description = "none, backward, forward or full; the last three also with _transitive")
+    private @Nullable CompatibilityLevel compatibility;
+
+    @Parameter(
+            names = "--mode",
+            order = 2,
+            placeholder = "MODE",
+            description = "readwrite, readonly, readonly_override or import")
+    private @Nullable SchemaMode mode;
+
+    @Parameter(
+            names = "--normalize",
+            order = 3,
+            placeholder = "true|false",
+            description = "Whether all registrations and look-ups normalize their schemas")
+    private @Nullable Truth normalize;
+
+    @Parameter(names = "--reset", order = 4, description = "Remove the settings first, so that the defaults hold")
+    private boolean reset;
+
+    @Parameter(names = "--force", order = 5, description = "Begin the mode import although there are schemas")
+    private boolean force;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        @Nullable String named = invocation.plain().next();
+        invocation.plain().end();
+        if (named != null && named.isEmpty()) {
+            throw CliException.usage("SUBJECT is empty; give a subject, or leave it out for the whole registry");
+        }
+        String subject = named == null ? SchemaSettings.REGISTRY : named;
+        try (GokafkaClient client = connection.connect(invocation)) {
+            change(client.schemas(), subject);
+            DescribeSchemaSettings.Result settings = client.schemas().settings(subject);
+            output.show(invocation.out(), () -> table(settings, named == null), json -> json(json, settings));
+        }
+        return ExitCode.OK;
+    }
+
+    /** A read-only mode refuses the other changes, so it ends before them and begins after them. */
+    private void change(Schemas schemas, String subject) {
+        boolean locks = mode == SchemaMode.READONLY || mode == SchemaMode.READONLY_OVERRIDE;
+        if (reset || (mode != null && !locks)) {
+            schemas.setMode(subject, Optional.ofNullable(locks ? null : mode), force);
+        }
+        if (reset || compatibility != null || normalize != null) {
+            schemas.alter(new AlterSchemaConfig(
+                    subject,
+                    Optional.ofNullable(compatibility),
+                    Optional.ofNullable(normalize).map(Truth.TRUE::equals),
+                    reset));
+        }
+        if (locks) {
+            schemas.setMode(subject, Optional.ofNullable(mode), force);
+        }
+    }
+
+    private static Table table(DescribeSchemaSettings.Result settings, boolean isRegistry) {
+        String here = isRegistry ? "registry" : "subject";
+        String above = isRegistry ? "default" : "registry";
+        SchemaSettings own = settings.own();
+        return Table.of("SETTING", "VALUE", "FROM")
+                .row(
+                        "compatibility",
+                        settings.compatibility(),
+                        own.compatibility().isPresent() ? here : above)
+                .row("mode", settings.mode(), own.mode().equals(Optional.of(settings.mode())) ? here : above)
+                .row("normalize", settings.normalize(), own.normalize().isPresent() ? here : above);
+    }
+
+    private static void json(JsonWriter json, DescribeSchemaSettings.Result settings) {
+        json.object()
+                .field("compatibility", settings.compatibility().name())
+                .field("mode", settings.mode().name())
+                .name("normalize")
+                .value(settings.normalize())
+                .endObject();
+    }
+}

@@ -1,0 +1,123 @@
+package io.gokafka.cli.command.schemas;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.DescribeSchemaVersion;
+import io.gokafka.api.request.SchemaMetadata;
+import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.schema.SchemaName;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.Schemas;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Shows a schema, with its versions and references. */
+public final class SchemasShowCommand implements Command {
+    @Parameter(names = "--text-only", order = 1, description = "Print only the schema's text, as for a file")
+    private boolean textOnly;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        SchemaName name = SchemaName.parse("SCHEMA", invocation.plain().required("SCHEMA"));
+        invocation.plain().end();
+        if (textOnly && output.isJson()) {
+            throw CliException.usage(
+                    "--text-only and --output json exclude each other; JSON has the text in \"schema\"");
+        }
+        try (GokafkaClient client = connection.connect(invocation)) {
+            show(find(client.schemas(), name), invocation);
+        }
+        return ExitCode.OK;
+    }
+
+    private record Found(DescribeSchema.Result schema, List<SchemaVersion> referencedBy) {}
+
+    private static Found find(Schemas schemas, SchemaName name) {
+        return switch (name) {
+            case SchemaName.Id(int id) -> new Found(schemas.describeWithVersions(id), List.of());
+            case SchemaName.Version(String subject, int number) -> {
+                DescribeSchemaVersion.Result found = schemas.describe(subject, number, number != SchemaVersion.LATEST);
+                SchemaVersion version = found.version();
+                yield new Found(
+                        new DescribeSchema.Result(
+                                version.id(), found.schema(), found.dependencies(), List.of(version), version.guid()),
+                        found.referencedBy());
+            }
+        };
+    }
+
+    private void show(Found found, Invocation invocation) {
+        if (output.isJson()) {
+            output.showLine(invocation.out(), "", json -> json(json, found));
+            return;
+        }
+        String text = found.schema()
+                .schema()
+                .parseRegistered(
+                        invocation.connector().schemaFormats(), found.schema().dependencies())
+                .displayText()
+                .stripTrailing();
+        // A file must get the schema unchanged, and a screen no control characters.
+        invocation
+                .out()
+                .line(
+                        textOnly && !Terminal.outputIsScreen()
+                                ? text
+                                : Texts.printableLines((textOnly ? "" : heading(found)) + text));
+    }
+
+    private static String heading(Found found) {
+        DescribeSchema.Result schema = found.schema();
+        List<String> lines = new ArrayList<>();
+        lines.add("Id:             " + schema.id());
+        schema.guid().ifPresent(guid -> lines.add("GUID:           " + guid));
+        lines.add("Type:           " + schema.schema().type());
+        lines.add("Version:        " + SchemaViews.names(schema.versions()));
+        schema.schema()
+                .references()
+                .forEach(reference -> lines.add(
+                        "Reference:      " + reference.name() + "=" + reference.subject() + "@" + reference.version()));
+        SchemaMetadata metadata = schema.schema().metadata();
+        metadata.properties()
+                .forEach((name, value) -> lines.add("Property:       " + name + "="
+                        + (metadata.sensitive().contains(name) ? "(sensitive)" : value)));
+        metadata.tags()
+                .forEach(tagged ->
+                        lines.add("Tags:           " + tagged.path() + "=" + String.join(",", tagged.tags())));
+        if (!found.referencedBy().isEmpty()) {
+            lines.add("Referenced by:  " + SchemaViews.names(found.referencedBy()));
+        }
+        return lines.stream().map(Texts::printable).collect(Collectors.joining("\n", "", "\n\n"));
+    }
+
+    private static void json(JsonWriter json, Found found) {
+        DescribeSchema.Result schema = found.schema();
+        json.object()
+                .field("id", schema.id())
+                .field("type", schema.schema().type())
+                .field("schema", schema.schema().text());
+        schema.guid().ifPresent(guid -> json.field("guid", guid.toString()));
+        SchemaViews.references(json, schema.schema());
+        SchemaViews.metadata(json, schema.schema().metadata());
+        SchemaViews.array(json.name("versions"), schema.versions());
+        SchemaViews.array(json.name("referencedBy"), found.referencedBy());
+        json.endObject();
+    }
+}

@@ -1,0 +1,5 @@
+/** The commands {@code gokafka schemas}, for the schema registry. */
+@NullMarked
+package io.gokafka.cli.command.schemas;
+
+import org.jspecify.annotations.NullMarked;

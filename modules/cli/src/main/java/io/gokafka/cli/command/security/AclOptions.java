@@ -1,0 +1,196 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.Right;
+import io.gokafka.cli.error.CliException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The flags that name resources and operations. Each operation counts for each resource that has it. */
+final class AclOptions {
+    @Parameter(
+            names = "--topic",
+            order = 1,
+            placeholder = "NAME",
+            description = "A topic; in an ACL, 'orders*' is a prefix, and '*' is all topics; may be repeated")
+    private List<String> topics = new ArrayList<>();
+
+    @Parameter(
+            names = "--group",
+            order = 2,
+            placeholder = "NAME",
+            description = "A consumer group, written like --topic")
+    private List<String> groups = new ArrayList<>();
+
+    @Parameter(
+            names = "--transactional-id",
+            order = 3,
+            placeholder = "NAME",
+            description = "A transactional id, written like --topic")
+    private List<String> transactions = new ArrayList<>();
+
+    @Parameter(
+            names = "--subject",
+            order = 4,
+            placeholder = "NAME",
+            description = "A subject of the schema registry, written like --topic")
+    private List<String> subjects = new ArrayList<>();
+
+    @Parameter(names = "--cluster", order = 5, description = "The cluster: its brokers, users, ACLs and quotas")
+    private boolean cluster;
+
+    @Parameter(names = "--read", order = 10, description = "To consume, to be a member of a group, and to read schemas")
+    private boolean read;
+
+    @Parameter(
+            names = "--write",
+            order = 11,
+            description = "To produce, to use a transactional id, and to register schemas")
+    private boolean write;
+
+    @Parameter(names = "--create", order = 12, description = "To create topics")
+    private boolean create;
+
+    @Parameter(names = "--delete", order = 13, description = "To delete topics, records, groups and schemas")
+    private boolean delete;
+
+    @Parameter(
+            names = "--alter",
+            order = 14,
+            description = "To add partitions; on the cluster, to reassign partitions and to change users and ACLs")
+    private boolean alter;
+
+    @Parameter(
+            names = "--describe",
+            order = 15,
+            description = "To see the resource; read, write, delete and alter imply this")
+    private boolean describe;
+
+    @Parameter(names = "--all", order = 16, description = "Every operation")
+    private boolean all;
+
+    @Parameter(
+            names = "--operation",
+            order = 17,
+            placeholder = "NAME",
+            description = "Any operation, also describe-configs and alter-configs; may be repeated")
+    private List<String> named = new ArrayList<>();
+
+    @Parameter(
+            names = "--host",
+            order = 20,
+            placeholder = "ADDRESS",
+            description = "The client's IP address; in an ACL also a range such as 10.0.0.0/8 (default: any)")
+    private String host = Acl.ANY;
+
+    String host() {
+        return host;
+    }
+
+    boolean isEmpty() {
+        return resources().isEmpty() && operations().isEmpty() && host.equals(Acl.ANY);
+    }
+
+    /** The rules that allow what the flags say. */
+    List<Acl> rules(String user) {
+        return rights().stream()
+                .map(right -> Acl.allow(user, right.operation(), right.type(), pattern(right))
+                        .from(host))
+                .toList();
+    }
+
+    private static String pattern(Right right) {
+        if (right.type() == ResourceType.TOPIC && !right.name().matches("[\\w.-]*\\*?")) {
+            throw CliException.usage("--topic: no topic is called '" + right.name()
+                    + "'; a * may stand at the end only, and each topic needs its own --topic");
+        }
+        return right.name();
+    }
+
+    /** What the flags say; refuses a resource or an operation that would have no effect. */
+    List<Right> rights() {
+        Set<Operation> operations = operations();
+        if (resources().isEmpty() || operations.isEmpty()) {
+            throw CliException.usage(
+                    "name a resource by --topic, --group, --transactional-id, --subject or --cluster, and an operation such as --read or --write");
+        }
+        List<Right> rights = new ArrayList<>();
+        resources()
+                .forEach((type, names) -> fitting(operations, type)
+                        .forEach(operation -> names.forEach(name -> rights.add(new Right(operation, type, name)))));
+        rights.forEach(right -> operations.remove(right.operation()));
+        if (!operations.isEmpty()) {
+            throw CliException.usage("none of these resources has the operation " + text(operations));
+        }
+        return rights;
+    }
+
+    private static List<Operation> fitting(Set<Operation> operations, ResourceType type) {
+        List<Operation> fitting = operations.stream()
+                .filter(each -> each == Operation.ALL || type.operations().contains(each))
+                .toList();
+        if (fitting.isEmpty()) {
+            throw CliException.usage("--" + type.text() + " needs one of its operations: " + text(type.operations()));
+        }
+        return fitting;
+    }
+
+    private Map<ResourceType, List<String>> resources() {
+        Map<ResourceType, List<String>> resources = new EnumMap<>(Map.of(
+                ResourceType.TOPIC,
+                topics,
+                ResourceType.GROUP,
+                groups,
+                ResourceType.TRANSACTIONAL_ID,
+                transactions,
+                ResourceType.SUBJECT,
+                subjects,
+                ResourceType.CLUSTER,
+                cluster ? List.of(ResourceType.CLUSTER_NAME) : List.<String>of()));
+        resources.values().removeIf(List::isEmpty);
+        return resources;
+    }
+
+    private Set<Operation> operations() {
+        Map<Operation, Boolean> chosen = new EnumMap<>(Map.of(
+                Operation.READ,
+                read,
+                Operation.WRITE,
+                write,
+                Operation.CREATE,
+                create,
+                Operation.DELETE,
+                delete,
+                Operation.ALTER,
+                alter,
+                Operation.DESCRIBE,
+                describe,
+                Operation.ALL,
+                all));
+        named.forEach(name -> chosen.put(operation(name), true));
+        chosen.values().removeIf(isChosen -> !isChosen);
+        return chosen.keySet();
+    }
+
+    /** Also as Kafka spells them: {@code DescribeConfigs}. */
+    private static Operation operation(String name) {
+        return Arrays.stream(Operation.values())
+                .filter(each -> each.text().replace("-", "").equalsIgnoreCase(name.replaceAll("[-_]", "")))
+                .findFirst()
+                .orElseThrow(() -> CliException.usage(
+                        "--operation: '" + name + "' is not known; allowed are " + text(List.of(Operation.values()))));
+    }
+
+    private static String text(Collection<Operation> operations) {
+        return operations.stream().map(Operation::text).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,53 @@
+package io.gokafka.cli.command.security;
+
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.AclFilter;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.text.JsonWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** What the commands of users and rules share. */
+final class AclViews {
+    private AclViews() {}
+
+    /** The only plain argument. Users of Kafka write {@code User:} before it. */
+    static String user(Invocation invocation) {
+        String user = invocation.plain().required("USER");
+        invocation.plain().end();
+        return user.replaceFirst("^" + Acl.USER, "");
+    }
+
+    static AclFilter ofUser(String user) {
+        return new AclFilter(
+                Optional.of(Acl.USER + user),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                AclFilter.Patterns.ANY);
+    }
+
+    /** A line for each rule, behind what was done with it. */
+    static String lines(String done, List<Acl> acls) {
+        return acls.stream().map(acl -> done + ": " + acl).collect(Collectors.joining("\n"));
+    }
+
+    static void json(JsonWriter json, List<Acl> acls) {
+        json.array();
+        acls.forEach(acl -> json.object()
+                .field("principal", acl.principal())
+                .field("host", acl.host())
+                .name("allows")
+                .value(acl.allows())
+                .field("operation", acl.operation().text())
+                .field("resource", acl.type().text())
+                .field("name", acl.name())
+                .name("prefixed")
+                .value(acl.prefixed())
+                .endObject());
+        json.endArray();
+    }
+}

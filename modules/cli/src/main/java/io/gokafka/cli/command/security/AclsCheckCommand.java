@@ -1,0 +1,66 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.CheckAccess;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.client.GokafkaClient;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/** {@code acls check}: the broker's own verdict. The exit code is 1 when anything is denied. */
+public final class AclsCheckCommand implements Command {
+    @ParametersDelegate
+    private final AclOptions options = new AclOptions();
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String user = AclViews.user(invocation);
+        List<Right> rights =
+                options.rights().stream().flatMap(AclsCheckCommand::single).toList();
+        Map<Right, CheckAccess.Result> verdicts = new LinkedHashMap<>();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            rights.forEach(right -> verdicts.put(right, client.access().check(user, options.host(), right)));
+        }
+        StringJoiner lines = new StringJoiner("\n");
+        verdicts.forEach(
+                (right, verdict) -> lines.add((verdict.allowed() ? "yes: " + user + " has " : "no: " + user + " lacks ")
+                        + right + "; " + verdict.reason()));
+        output.showLine(invocation.out(), lines.toString(), json -> json(json, verdicts));
+        return verdicts.values().stream().allMatch(CheckAccess.Result::allowed) ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private static Stream<Right> single(Right right) {
+        return right.operation() == Operation.ALL
+                ? right.type().operations().stream().map(each -> new Right(each, right.type(), right.name()))
+                : Stream.of(right);
+    }
+
+    private static void json(JsonWriter json, Map<Right, CheckAccess.Result> verdicts) {
+        json.array();
+        verdicts.forEach((right, verdict) -> json.object()
+                .field("operation", right.operation().text())
+                .field("resource", right.type().text())
+                .field("name", right.name())
+                .name("allowed")
+                .value(verdict.allowed())
+                .field("reason", verdict.reason())
+                .endObject());
+        json.endArray();
+    }
+}

@@ -1,0 +1,55 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.AclFilter;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+
+/** {@code acls remove}: takes back what {@code acls allow} or {@code acls deny} added with the same flags. */
+public final class AclsRemoveCommand implements Command {
+    @Parameter(names = "--deny", order = 30, description = "Remove deny ACLs instead of allow ACLs")
+    private boolean deny;
+
+    @Parameter(names = "--everything", order = 31, description = "All ACLs of the user")
+    private boolean everything;
+
+    @ParametersDelegate
+    private final AclOptions options = new AclOptions();
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String user = AclViews.user(invocation);
+        if (everything && (deny || !options.isEmpty())) {
+            throw CliException.usage(
+                    "--everything removes all rules of the user: leave it out, or the flags that choose some");
+        }
+        List<AclFilter> filters = everything
+                ? List.of(AclViews.ofUser(user))
+                : options.rules(user).stream()
+                        .map(rule -> AclFilter.of(deny ? rule.denied() : rule))
+                        .toList();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<Acl> removed = client.access().removeRules(filters);
+            if (removed.isEmpty()) {
+                throw CliException.failed(
+                        "there is no such rule; 'gokafka acls list " + user + "' shows those that there are");
+            }
+            output.showLine(invocation.out(), AclViews.lines("removed", removed), json -> AclViews.json(json, removed));
+        }
+        return ExitCode.OK;
+    }
+}

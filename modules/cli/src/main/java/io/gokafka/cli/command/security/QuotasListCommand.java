@@ -1,0 +1,94 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.config.Quantities;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.io.Output;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+
+/** {@code quotas list}. */
+public final class QuotasListCommand implements Command {
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            show(client.access().quotas(), output, invocation.out());
+        }
+        return ExitCode.OK;
+    }
+
+    static void show(Map<QuotaEntity, Map<QuotaType, Double>> quotas, OutputOptions output, Output out) {
+        Map<QuotaEntity, Map<QuotaType, Double>> sorted = new TreeMap<>(Comparator.comparing(QuotaEntity::toString));
+        sorted.putAll(quotas);
+        output.show(out, () -> table(sorted), json -> json(json, sorted));
+    }
+
+    /** The columns for the quotas that only Kafka's tools set are shown when such a quota exists. */
+    private static Table table(Map<QuotaEntity, Map<QuotaType, Double>> quotas) {
+        boolean hasMore = quotas.values().stream()
+                .anyMatch(limits -> limits.containsKey(QuotaType.CONTROLLER_MUTATION_RATE)
+                        || limits.containsKey(QuotaType.CONNECTION_CREATION_RATE));
+        String[] heads = {
+            "USER", "CLIENT ID", "PRODUCE/S", "CONSUME/S", "REQUESTS/S", "MUTATIONS/S", "IP", "CONNECTIONS/S"
+        };
+        int columns = hasMore ? heads.length : heads.length - 3;
+        Table table = Table.of(Arrays.copyOf(heads, columns));
+        quotas.forEach((entity, limits) -> {
+            String[] cells = {
+                name(entity.user()).orElse(""),
+                name(entity.clientId()).orElse(""),
+                limit(limits, QuotaType.PRODUCER_BYTE_RATE, Quantities::bytesText),
+                limit(limits, QuotaType.CONSUMER_BYTE_RATE, Quantities::bytesText),
+                limit(limits, QuotaType.REQUEST_PERCENTAGE, Long::toString),
+                limit(limits, QuotaType.CONTROLLER_MUTATION_RATE, Long::toString),
+                name(entity.ip()).orElse(""),
+                limit(limits, QuotaType.CONNECTION_CREATION_RATE, Long::toString)
+            };
+            table.row((Object[]) Arrays.copyOf(cells, columns));
+        });
+        return table;
+    }
+
+    private static String limit(Map<QuotaType, Double> limits, QuotaType type, LongFunction<String> text) {
+        Double limit = limits.get(type);
+        return limit == null ? "" : text.apply(Math.round(limit * type.unit()));
+    }
+
+    private static void json(JsonWriter json, Map<QuotaEntity, Map<QuotaType, Double>> quotas) {
+        json.array();
+        quotas.forEach((entity, limits) -> {
+            json.object()
+                    .field("user", name(entity.user()).orElse(null))
+                    .field("clientId", name(entity.clientId()).orElse(null));
+            name(entity.ip()).ifPresent(ip -> json.field("ip", ip));
+            new TreeMap<>(limits).forEach((type, limit) -> json.name(type.key()).value(limit.doubleValue()));
+            json.endObject();
+        });
+        json.endArray();
+    }
+
+    private static Optional<String> name(Optional<String> part) {
+        return part.map(name -> name.equals(QuotaEntity.DEFAULT) ? Acl.ANY : name);
+    }
+}

@@ -1,0 +1,107 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.config.Quantities;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** {@code quotas set}. */
+public final class QuotasSetCommand implements Command {
+    @Parameter(
+            names = "--user",
+            order = 1,
+            placeholder = "NAME",
+            description = "The user; '*' sets the default for each user")
+    private @Nullable String user;
+
+    @Parameter(
+            names = "--client-id",
+            order = 2,
+            placeholder = "ID",
+            description = "The client id, or '*' for the default; with --user, only for that user")
+    private @Nullable String clientId;
+
+    @Parameter(
+            names = "--produce",
+            order = 3,
+            placeholder = "BYTES",
+            description = "Bytes a second to each broker, as 10MiB; none takes the limit away")
+    private @Nullable String produce;
+
+    @Parameter(
+            names = "--consume",
+            order = 4,
+            placeholder = "BYTES",
+            description = "Bytes a second from each broker, or none")
+    private @Nullable String consume;
+
+    @Parameter(
+            names = "--requests",
+            order = 5,
+            placeholder = "N",
+            description = "Requests a second to each broker, or none")
+    private @Nullable String requests;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    private final Map<QuotaType, Double> set = new EnumMap<>(QuotaType.class);
+    private final List<QuotaType> remove = new ArrayList<>();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        QuotaEntity entity = new QuotaEntity(name(user), name(clientId));
+        take("--produce", produce, QuotaType.PRODUCER_BYTE_RATE, Quantities::bytes);
+        take("--consume", consume, QuotaType.CONSUMER_BYTE_RATE, Quantities::bytes);
+        take("--requests", requests, QuotaType.REQUEST_PERCENTAGE, Quantities::number);
+        if ((user == null && clientId == null) || (set.isEmpty() && remove.isEmpty())) {
+            throw CliException.usage("name --user or --client-id, and a limit by --produce, --consume or --requests");
+        }
+        try (GokafkaClient client = connection.connect(invocation)) {
+            client.access().alterQuotas(entity, set, remove);
+            QuotasListCommand.show(
+                    Map.of(entity, client.access().quotas().getOrDefault(entity, Map.of())), output, invocation.out());
+        }
+        return ExitCode.OK;
+    }
+
+    /** An empty variable in a script must not limit everybody. */
+    private static Optional<String> name(@Nullable String typed) {
+        if ("".equals(typed)) {
+            throw CliException.usage("a name is empty; write '*' for each user or client id");
+        }
+        return Optional.ofNullable(typed).map(name -> name.equals(Acl.ANY) ? QuotaEntity.DEFAULT : name);
+    }
+
+    private void take(String flag, @Nullable String text, QuotaType type, ToLongFunction<String> parser) {
+        try {
+            if ("none".equals(text)) {
+                remove.add(type);
+            } else if (text != null) {
+                set.put(type, (double) parser.applyAsLong(text) / type.unit());
+            }
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw CliException.usage(flag + ": " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.io.Output;
+import io.gokafka.cli.secure.HostNames;
+import io.gokafka.cli.secure.SecureFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** {@code secure init}: everything that a secured cluster needs, before its first start. */
+public final class SecureInitCommand implements Command {
+    @Parameter(
+            names = "--hosts",
+            order = 1,
+            placeholder = "HOST[,HOST]",
+            description = "The names or addresses at which the brokers are reached; localhost is always among them")
+    private String hosts = "localhost";
+
+    @ParametersDelegate
+    private final SecureOptions options = new SecureOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws IOException, InterruptedException {
+        invocation.plain().end();
+        List<String> all = HostNames.parse(hosts);
+        Path folder = options.folder().path();
+        options.folder().init(all, options.days());
+        Output out = invocation.out();
+        out.text("""
+                Made in %s:
+
+                  broker.properties              the brokers' security; it uses broker.pem, ca.pem and users
+                  client.properties, kcat.conf   the user admin, for Java clients and gokafka, and for librdkafka
+                  admin.password                 its password
+                  ca.pem                         the certificate that clients trust
+                  ca.key                         signs new certificates; keep it away from brokers and clients
+
+                """.formatted(folder));
+        tellStart(out, folder, HostNames.machines(all));
+        out.line("\nThen:\n\n  gokafka users create billing --password-file - --command-config "
+                + folder.resolve("client.properties"));
+        out.line("\nA cluster that runs already is switched broker by broker: see docs/security.md.");
+        return ExitCode.OK;
+    }
+
+    private static void tellStart(Output out, Path folder, List<String> machines) {
+        if (machines.isEmpty()) {
+            out.line("Start a secured cluster:\n\n  gokafka cluster --config " + folder.resolve("broker.properties"));
+            return;
+        }
+        out.line("Copy broker.pem, ca.pem, users and node*.properties to each machine, and start its broker:\n");
+        for (int i = 0; i < machines.size(); i++) {
+            out.line("  gokafka server --config " + folder.resolve(SecureFolder.nodeFile(i)) + "    # on "
+                    + machines.get(i));
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.secure.SecureFolder;
+import java.nio.file.Path;
+
+/** The flags of the {@code secure} commands that make a certificate. */
+final class SecureOptions {
+    static final String OUT =
+            "Where the cluster's certificates and configurations are (default ./" + SecureFolder.DEFAULT + ")";
+
+    @Parameter(names = "--out", order = 10, placeholder = "FOLDER", description = OUT)
+    private Path out = Path.of(SecureFolder.DEFAULT);
+
+    /** Apple's systems refuse server certificates that last longer than 825 days. */
+    @Parameter(
+            names = "--days",
+            order = 11,
+            placeholder = "N",
+            description = "How long the certificate is valid (default 730)")
+    private int days = 730;
+
+    SecureFolder folder() {
+        return new SecureFolder(out);
+    }
+
+    int days() {
+        if (days < 1 || days > SecureFolder.MOST_DAYS) {
+            throw CliException.usage(
+                    "--days: " + days + " is out of range; allowed are 1 to " + SecureFolder.MOST_DAYS);
+        }
+        return days;
+    }
+}

@@ -1,0 +1,44 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.secure.HostNames;
+import io.gokafka.cli.secure.Revoker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** {@code secure renew}: a new key and certificate for the brokers, by the same authority. */
+public final class SecureRenewCommand implements Command {
+    @Parameter(
+            names = "--hosts",
+            order = 1,
+            placeholder = "HOST[,HOST]",
+            description = "Hosts to add to those of the present certificate")
+    private @Nullable String hosts;
+
+    @ParametersDelegate
+    private final SecureOptions options = new SecureOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws IOException, InterruptedException {
+        invocation.plain().end();
+        Path file = options.folder().path().resolve("broker.pem");
+        X509Certificate earlier =
+                options.folder().renew(hosts == null ? List.of() : HostNames.parse(hosts), options.days());
+        invocation
+                .out()
+                .line("renewed " + file + " for " + options.days()
+                        + " days; copy it to each broker, which takes it without a restart");
+        String howToEnd = new Revoker(options.folder()).isOwn(earlier)
+                ? "this ends it: gokafka secure revoke --serial " + Revoker.text(earlier.getSerialNumber())
+                : "take its authority out of ca.pem to end it";
+        invocation.out().line("the earlier certificate stays valid; when all brokers have the new one, " + howToEnd);
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,66 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.secure.Revoker;
+import io.gokafka.cli.secure.SecureFolder;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code secure revoke}: ends the certificates of a user, or one certificate. */
+public final class SecureRevokeCommand implements Command {
+    @Parameter(names = "--file", order = 1, placeholder = "FILE", description = "Revoke the certificate in this file")
+    private @Nullable Path file;
+
+    @Parameter(
+            names = "--serial",
+            order = 2,
+            placeholder = "HEX",
+            description = "Revoke the certificate with this serial number")
+    private @Nullable String serial;
+
+    @Parameter(names = "--out", order = 10, placeholder = "FOLDER", description = SecureOptions.OUT)
+    private Path out = Path.of(SecureFolder.DEFAULT);
+
+    @Override
+    public ExitCode run(Invocation invocation) throws IOException {
+        Optional<String> user = Optional.ofNullable(invocation.plain().next());
+        invocation.plain().end();
+        if (Stream.of(user.orElse(null), file, serial).filter(Objects::nonNull).count() != 1) {
+            throw CliException.usage("name what to revoke in one way: USER, --file FILE or --serial HEX");
+        }
+        Revoker revoker = new Revoker(new SecureFolder(out));
+        List<BigInteger> serials = user.map(revoker::ofUser)
+                .orElseGet(() -> List.of(
+                        file == null ? revoker.ofSerial(number(String.valueOf(serial))) : revoker.ofFile(file)));
+        Path list = revoker.revoke(serials, Instant.now());
+        invocation
+                .out()
+                .line("revoked the serial "
+                        + serials.stream().map(Revoker::text).collect(Collectors.joining(", ")) + " in " + list
+                        + "; copy that file to each broker, beside its ca.pem. A broker takes it without a restart");
+        user.ifPresent(revoker::checkNoneIsLeft);
+
+        return ExitCode.OK;
+    }
+
+    private static BigInteger number(String text) {
+        String digits = text.replaceFirst("^(serial=|0x)", "").replace(":", "");
+        if (!digits.matches("\\p{XDigit}{1,42}")) {
+            throw CliException.usage("--serial: '" + text
+                    + "' is no serial number; write hexadecimal digits, as 'openssl x509 -noout -serial' prints them");
+        }
+        return new BigInteger(digits, 16);
+    }
+}

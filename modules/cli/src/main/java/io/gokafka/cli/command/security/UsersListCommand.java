@@ -1,0 +1,58 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.DescribeUsers;
+import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+
+/** {@code users list}. */
+public final class UsersListCommand implements Command {
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<DescribeUsers.User> users = client.access().users();
+            output.show(invocation.out(), () -> table(users), json -> json(json, users));
+        }
+        return ExitCode.OK;
+    }
+
+    private static Table table(List<DescribeUsers.User> users) {
+        Table table = Table.of("USER", "SUPER USER", "MECHANISMS");
+        users.forEach(
+                user -> table.row(user.name(), user.isSuper() ? "yes" : "no", String.join(",", mechanisms(user))));
+        return table;
+    }
+
+    private static void json(JsonWriter json, List<DescribeUsers.User> users) {
+        json.array();
+        users.forEach(user -> json.object()
+                .field("user", user.name())
+                .name("superUser")
+                .value(user.isSuper())
+                .strings("mechanisms", mechanisms(user))
+                .endObject());
+        json.endArray();
+    }
+
+    private static List<String> mechanisms(DescribeUsers.User user) {
+        return user.iterations().keySet().stream()
+                .map(ScramMechanism::saslName)
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,105 @@
+package io.gokafka.cli.command.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.client.GokafkaClient;
+import java.io.ByteArrayOutputStream;
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** {@code users create} and {@code users password}. */
+public final class UsersPasswordCommand implements Command {
+    private static final int MAX_BYTES = 1024;
+
+    private final boolean creates;
+
+    @Parameter(
+            names = "--password-file",
+            order = 1,
+            placeholder = "FILE",
+            description = "Has the password as its first line; - is standard input, which is the default")
+    private String file = "-";
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    public UsersPasswordCommand(boolean creates) {
+        this.creates = creates;
+    }
+
+    @Override
+    public ExitCode run(Invocation invocation) throws IOException {
+        String user = AclViews.user(invocation);
+        if (creates && user.contains(":")) {
+            throw CliException.usage(
+                    "'" + user + "' has a colon, which logins over gRPC and HTTP cannot carry: choose another name");
+        }
+        String password = password(invocation.terminal());
+        if (password.isEmpty()) {
+            throw CliException.usage(
+                    "the password is empty; give it as the first line of --password-file FILE, or of standard input");
+        }
+        try (GokafkaClient client = connection.connect(invocation)) {
+            if (creates) {
+                client.access().createUser(user, password);
+            } else {
+                client.access().changePassword(user, password);
+            }
+        }
+        output.showLine(
+                invocation.out(),
+                creates
+                        ? "created user " + user + "; give it rights by 'gokafka acls allow'"
+                        : "changed the password of " + user + "; sessions with another password end",
+                json -> json.object().field("user", user).endObject());
+        return ExitCode.OK;
+    }
+
+    private String password(Terminal terminal) throws IOException {
+        if (!file.equals("-")) {
+            try (InputStream in = Files.newInputStream(Path.of(file))) {
+                return firstLine(in);
+            }
+        }
+        Console console = terminal.source() == Terminal.Source.KEYBOARD ? System.console() : null;
+        return console == null ? firstLine(terminal.in()) : typed(console);
+    }
+
+    private static String typed(Console console) {
+        char[] password = console.readPassword("Password: ");
+        if (password == null || !Arrays.equals(password, console.readPassword("Once more: "))) {
+            throw CliException.usage("the two passwords differ; nothing was changed");
+        }
+        return new String(password);
+    }
+
+    private static String firstLine(InputStream in) throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        for (int next = in.read();
+                next >= 0 && next != '\n' && next != '\r' && line.size() <= MAX_BYTES;
+                next = in.read()) {
+            line.write(next);
+        }
+        String password = line.toString(UTF_8).replaceFirst("^\uFEFF", "");
+        if (line.size() > MAX_BYTES || password.contains("\0") || password.contains("\uFFFD")) {
+            throw CliException.usage("a password is UTF-8 text of up to " + MAX_BYTES + " bytes");
+        }
+        return password;
+    }
+}

@@ -1,0 +1,238 @@
+package io.gokafka.cli.command.server;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.config.ConfigLoader;
+import io.gokafka.broker.config.Installation;
+import io.gokafka.broker.config.MonitoringKeys;
+import io.gokafka.broker.config.PluginKeys;
+import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.config.TopicKeys;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.NameValue;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.io.Output;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.local.LocalCluster;
+import io.gokafka.cli.local.Node;
+import io.gokafka.cli.local.Ports;
+import io.gokafka.cli.text.Table;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Starts brokers on this machine that are one cluster, and again the same cluster when their data is there. */
+public final class ClusterCommand implements Command {
+    private static final int MOST = 9;
+    private static final int HTTP_PORT = 8080;
+
+    /** Confluent's 8081 is the second broker's HTTP port. */
+    private static final int REGISTRY_PORT = 18_081;
+
+    @Parameter(names = "--brokers", order = 1, placeholder = "N", description = "How many, 1 to 9 (default 3)")
+    private int brokers = 3;
+
+    @Parameter(
+            names = "--data-dir",
+            order = 2,
+            placeholder = "FOLDER",
+            description = "Each broker keeps its data in a folder of its name in this one (default ./data)")
+    private Path dataDir = Path.of("data");
+
+    @Parameter(
+            names = "--grpc-port",
+            order = 3,
+            placeholder = "PORT",
+            description =
+                    "Where clients connect to the first broker; the others have the ports that follow (default 9092)")
+    private int grpcPort = 9092;
+
+    @Parameter(
+            names = "--kafka-port",
+            order = 4,
+            placeholder = "PORT",
+            description = "The first broker's port for Kafka clients (default 29092)")
+    private int kafkaPort = 29092;
+
+    @Parameter(
+            names = "--raft-port",
+            order = 5,
+            placeholder = "PORT",
+            description = "The first broker's port for replication (default 19092)")
+    private int raftPort = 19092;
+
+    @Parameter(
+            names = "--http-port",
+            order = 6,
+            placeholder = "PORT",
+            description = "The first broker's port for the console, metrics and health (default 8080)")
+    private int httpPort = HTTP_PORT;
+
+    @Parameter(
+            names = "--registry-port",
+            order = 6,
+            placeholder = "PORT",
+            description = "The first broker's port for the schema registry; 0 for none (default 18081, or a free one)")
+    private @Nullable Integer registryPort;
+
+    @Parameter(names = "--config", order = 7, placeholder = "FILE", description = "Configuration file of every broker")
+    private @Nullable Path config;
+
+    @Parameter(
+            names = "--set",
+            order = 8,
+            placeholder = "KEY=VALUE",
+            description = "A setting of every broker; may be repeated")
+    private List<String> settings = new ArrayList<>();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws Exception {
+        invocation.plain().end();
+        config = config == null ? trialConfig() : config;
+        Settings common = common(invocation.terminal());
+        List<Node> nodes = withRegistry(nodes(common.get(PluginKeys.TRANSPORTS).contains("kafka")), common);
+        Path launcher = Launcher.find();
+        Ports.check(nodes);
+        LocalCluster cluster = new LocalCluster(
+                launcher,
+                nodes,
+                further(invocation.terminal(), common),
+                invocation.terminal().err());
+        invocation.stop().onStop(cluster::stop, Duration.ofSeconds(5));
+        try {
+            cluster.start();
+            boolean isSafe = brokers > 2 && common.get(TopicKeys.DEFAULT_REPLICATION_FACTOR) > 2;
+            String scheme = common.get(SecurityKeys.MODE) == SecurityMode.REQUIRED ? "https://" : "http://";
+            tell(invocation.out(), launcher, nodes, cluster.pids(), isSafe, scheme);
+            cluster.awaitEnd();
+        } finally {
+            cluster.stop();
+        }
+        throw CliException.failed("all brokers have stopped");
+    }
+
+    /** The file that the brokers would take by themselves, but for the machine's own, which is for one broker: then another is named. */
+    private static @Nullable Path trialConfig() {
+        Installation installation = Installation.current();
+        Optional<Path> file = installation.configFileForTrials();
+        return file.equals(installation.configFile()) ? null : file.orElse(null);
+    }
+
+    /** What the brokers are given in common, unchecked: they would refuse the address of a transport that they do not have. */
+    private Settings common(Terminal terminal) {
+        return ConfigLoader.load(
+                        Optional.ofNullable(config),
+                        ServerOptions.brokerEnvironment(terminal),
+                        NameValue.parse("--set", settings))
+                .settings();
+    }
+
+    List<Node> nodes(boolean servesKafka) {
+        if (brokers < 1 || brokers > MOST) {
+            throw CliException.usage("--brokers: " + brokers + " is out of range; allowed are 1 to " + MOST);
+        }
+        int highest = 65_535 - brokers + 1;
+        checkPort("--grpc-port", grpcPort, highest);
+        checkPort("--kafka-port", kafkaPort, highest);
+        checkPort("--raft-port", raftPort, highest);
+        checkPort("--http-port", httpPort, highest);
+        return IntStream.range(0, brokers)
+                .mapToObj(i -> new Node(
+                        "node" + (i + 1),
+                        new HostPort("127.0.0.1", grpcPort + i),
+                        servesKafka ? Optional.of(new HostPort("127.0.0.1", kafkaPort + i)) : Optional.empty(),
+                        new HostPort("127.0.0.1", raftPort + i),
+                        new HostPort("127.0.0.1", httpPort + i),
+                        dataDir.resolve("node" + (i + 1))))
+                .toList();
+    }
+
+    /** A port that the user has named must be free. The default gives way, as the command worked without the port in earlier versions. */
+    private List<Node> withRegistry(List<Node> nodes, Settings common) {
+        if (registryPort == null) {
+            // Clusters with different HTTP ports begin their search at different ports, as they may start at the same
+            // time.
+            int wanted = REGISTRY_PORT + Math.floorMod(httpPort - HTTP_PORT, 1000);
+            return common.values().containsKey("registry-addr") ? nodes : Ports.withFreeRegistry(nodes, wanted);
+        }
+        if (registryPort == 0) {
+            return nodes;
+        }
+        checkPort("--registry-port", registryPort, 65_535 - brokers + 1);
+        return Ports.withRegistry(nodes, registryPort);
+    }
+
+    private static void checkPort(String flag, int port, int highest) {
+        if (port < 1 || port > highest) {
+            throw CliException.usage(flag + ": " + port + " is out of range; allowed are 1 to " + highest);
+        }
+    }
+
+    private List<String> further(Terminal terminal, Settings common) {
+        NameValue.parse("--set", settings); // a mistake is told once, not by each broker
+        List<String> arguments = new ArrayList<>();
+        if (config != null) {
+            arguments.addAll(List.of("--config", config.toString()));
+        }
+        if (terminal.variable("GOKAFKA_DEBUG").isPresent()) {
+            arguments.add("--debug");
+        }
+        if (!common.isSet(MonitoringKeys.CONSOLE) && common.get(SecurityKeys.MODE) == SecurityMode.OFF) {
+            arguments.addAll(List.of("--set", "console=loopback")); // the client ports on loopback allow as much
+        }
+        settings.forEach(setting -> arguments.addAll(List.of("--set", setting)));
+        return arguments;
+    }
+
+    private static void tell(
+            Output out, Path launcher, List<Node> nodes, List<Long> pids, boolean isSafe, String scheme) {
+        Table table =
+                Table.of("BROKER", "CLIENTS", "KAFKA CLIENTS", "BROKERS", "HEALTH", "PID", "DATA", "SCHEMA REGISTRY");
+        IntStream.range(0, nodes.size())
+                .forEach(i -> table.row(
+                        nodes.get(i).id(),
+                        nodes.get(i).grpc(),
+                        nodes.get(i).kafka().map(HostPort::toString).orElse("-"),
+                        nodes.get(i).raft(),
+                        "http://" + nodes.get(i).http() + "/health/ready",
+                        pids.get(i),
+                        nodes.get(i).dataDirectory(),
+                        nodes.get(i).registry().map(address -> scheme + address).orElse("-")));
+        String gokafka = shown(launcher);
+        String first = "localhost:" + nodes.getFirst().grpc().port();
+        out.text("\nA cluster of " + nodes.size() + (nodes.size() == 1 ? " broker" : " brokers") + " is ready:\n\n"
+                + table.render() + "\nThe console: http://" + nodes.getFirst().http() + "/\n"
+                + "\nNow, in another terminal:\n\n"
+                + "  " + gokafka + " produce " + first + " greetings 0 \"first message\"\n"
+                + "  " + gokafka + " consume " + first + " greetings 0\n"
+                + "  " + gokafka + " brokers list --bootstrap-server " + first + "\n"
+                + (isSafe ? trial(pids) : "")
+                + (nodes.size() == 2 ? "\nWriting needs both brokers. Of three (--brokers 3), any one may fail.\n" : "")
+                + "\nCtrl-C stops all brokers; the same command starts them again with their"
+                + " data.\n\n");
+        out.flush();
+    }
+
+    /** Every record has three replicas then, of which any two are enough. */
+    private static String trial(List<Long> pids) {
+        return "  kill -9 " + pids.getFirst() + "    and repeat these commands: they go on through the other brokers\n";
+    }
+
+    /** Relative to here if that is shorter, and quoted if a shell would split it. */
+    private static String shown(Path launcher) {
+        String here = Path.of("")
+                .toAbsolutePath()
+                .relativize(launcher.toAbsolutePath())
+                .toString();
+        String shorter = here.length() < launcher.toString().length() ? here : launcher.toString();
+        return shorter.matches("[A-Za-z0-9._/@+-]+") ? shorter : "'" + shorter + "'";
+    }
+}

@@ -1,0 +1,5 @@
+/** The commands that start brokers, {@code server}, {@code join} and {@code cluster}, and {@code plugins list}. */
+@NullMarked
+package io.gokafka.cli.command.server;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,50 @@
+package io.gokafka.cli.command.shared;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.cli.error.CliException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the ids of brokers from arguments and flags. */
+public final class BrokerIds {
+    private BrokerIds() {}
+
+    /** The only plain argument: a broker's id. */
+    public static BrokerId id(Invocation invocation) {
+        String id = invocation.plain().required("ID");
+        invocation.plain().end();
+        return named(id);
+    }
+
+    /** The id that the user has typed. */
+    public static BrokerId named(String id) {
+        try {
+            return new BrokerId(id);
+        } catch (IllegalArgumentException e) {
+            throw CliException.usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The value of a flag: ids of brokers, with commas between. */
+    public static List<BrokerId> ids(String flag, String text) {
+        try {
+            List<BrokerId> ids = Arrays.stream(text.split(",", -1))
+                    .map(String::strip)
+                    .map(BrokerId::new)
+                    .toList();
+            if (Set.copyOf(ids).size() < ids.size()) {
+                throw new IllegalArgumentException("'" + text + "' names a broker twice");
+            }
+            return ids;
+        } catch (IllegalArgumentException e) {
+            throw CliException.usage(flag + ": " + e.getMessage());
+        }
+    }
+
+    /** The only plain argument of a command, if there is one. */
+    public static Optional<BrokerId> optionalId(Invocation invocation) {
+        return invocation.plain().left() == 0 ? Optional.empty() : Optional.of(id(invocation));
+    }
+}

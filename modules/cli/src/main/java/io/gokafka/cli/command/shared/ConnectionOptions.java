@@ -1,0 +1,152 @@
+package io.gokafka.cli.command.shared;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.HostPort;
+import io.gokafka.cli.contact.Contact;
+import io.gokafka.cli.contact.Search;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.secure.SecureFolder;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.ClientConfig;
+import io.gokafka.client.GokafkaClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Which cluster, and how long to try. */
+public final class ConnectionOptions {
+    /** The environment's word for which cluster. */
+    public static final String VARIABLE = "GOKAFKA_BOOTSTRAP_SERVER";
+
+    public static final String CONFIG_VARIABLE = "GOKAFKA_COMMAND_CONFIG";
+    private static final String USUAL_CONFIG = SecureFolder.DEFAULT + "/client.properties";
+    private static final String DEFAULT = "127.0.0.1:9092";
+
+    /** What an operation gets when a broker was found only at the end of the time. */
+    private static final Duration LEAST = Duration.ofSeconds(1);
+
+    @Parameter(
+            names = "--bootstrap-server",
+            order = 80,
+            placeholder = "HOST:PORT[,HOST:PORT]",
+            description = "Brokers to ask first, by any of their ports for clients (default: the environment's "
+                    + VARIABLE + ", else bootstrap.servers of --command-config, else " + DEFAULT + ")")
+    private @Nullable String bootstrap;
+
+    @Parameter(
+            names = "--timeout",
+            order = 81,
+            placeholder = "TIME",
+            description =
+                    "How long to try, as 500ms, 10s or 2m (default 15s; brokers remove, links check, create, alter: 2m;"
+                            + " produce: 2m a record; consume: 30s)")
+    private @Nullable Duration timeout;
+
+    @Parameter(
+            names = "--command-config",
+            order = 82,
+            placeholder = "FILE",
+            description = "A Kafka client's properties: addresses, TLS and the login (default: the environment's "
+                    + CONFIG_VARIABLE + ", or " + USUAL_CONFIG + " if the broker needs TLS)")
+    private @Nullable Path properties;
+
+    boolean isBootstrapSet() {
+        return bootstrap != null;
+    }
+
+    /** Sets the brokers, for a command that also takes them as its first plain argument. */
+    void bootstrap(String addresses) {
+        bootstrap = addresses;
+    }
+
+    public Optional<Duration> timeout() {
+        return Optional.ofNullable(timeout);
+    }
+
+    /** Opens a client, for operations that are tried for the usual time. */
+    public GokafkaClient connect(Invocation invocation) {
+        return connect(invocation, Duration.ofSeconds(15));
+    }
+
+    /** Opens a client, for operations that are tried for some time unless the user wants another. */
+    public GokafkaClient connect(Invocation invocation, Duration usualTimeout) {
+        Duration time = timeout().orElse(usualTimeout);
+        Optional<Path> file = Optional.ofNullable(properties)
+                .or(() -> invocation.terminal().variable(CONFIG_VARIABLE).map(Path::of));
+        ClientConfig config = config(invocation, file).withClientId("gokafka-cli");
+        config = file.isPresent() ? config.withSecurityOf(file.get()) : config;
+        long start = System.nanoTime();
+        Contact contact = awaitBroker(invocation, config, time);
+        config = config.withBootstrapServers(contact.addresses());
+        if (contact.needsTls() && file.isEmpty()) {
+            config = config.withSecurityOf(usualConfig());
+        }
+        // A time that the user has named is for all of it.
+        Duration left = timeout().isEmpty() ? time : time.minusNanos(System.nanoTime() - start);
+        Duration operation = left.compareTo(LEAST) < 0 ? LEAST : left;
+        Duration attempt = config.requestTimeout().compareTo(operation) > 0 ? operation : config.requestTimeout();
+        return invocation
+                .connector()
+                .connect(config.withOperationTimeout(operation).withRequestTimeout(attempt));
+    }
+
+    private static Path usualConfig() {
+        Path file = Path.of(USUAL_CONFIG);
+        if (!Files.exists(file)) {
+            throw CliException.usage("the broker needs TLS and a login: add --command-config FILE, or set "
+                    + CONFIG_VARIABLE + ", with a file such as the client.properties of 'gokafka secure init'");
+        }
+        return file;
+    }
+
+    private Contact awaitBroker(Invocation invocation, ClientConfig config, Duration time) {
+        Search search = new Search(
+                config.bootstrapServers(),
+                config.security().isPresent(),
+                timeout(),
+                time,
+                note -> invocation.terminal().err().println("gokafka: " + Texts.printable(note)));
+        try {
+            return invocation.connector().awaitBroker(search);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CliException.of(ExitCode.INTERRUPTED, "interrupted while looking for a broker", e);
+        }
+    }
+
+    private ClientConfig config(Invocation invocation, Optional<Path> file) {
+        if (bootstrap != null) {
+            return config("--bootstrap-server", bootstrap);
+        }
+        return invocation
+                .terminal()
+                .variable(VARIABLE)
+                .map(addresses -> config(VARIABLE, addresses))
+                .or(() -> file.map(ClientConfig::bootstrapServersOf)
+                        .filter(addresses -> !addresses.isEmpty())
+                        .map(ClientConfig.of(DEFAULT)::withBootstrapServers))
+                .orElseGet(() -> ClientConfig.of(DEFAULT));
+    }
+
+    private static ClientConfig config(String source, String addresses) {
+        try {
+            return ClientConfig.of(addresses);
+        } catch (IllegalArgumentException e) {
+            throw CliException.usage(source + ": " + e.getMessage());
+        }
+    }
+
+    /** Whether a plain argument is meant as addresses of brokers: no topic's name has a colon. */
+    public static boolean areAddresses(String argument) {
+        try {
+            Arrays.stream(argument.split(",", -1)).map(String::strip).forEach(HostPort::parse);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

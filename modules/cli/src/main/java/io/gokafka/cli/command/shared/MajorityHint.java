@@ -1,0 +1,88 @@
+package io.gokafka.cli.command.shared;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.cli.contact.Contact;
+import io.gokafka.cli.contact.Search;
+import io.gokafka.client.ClientConfig;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.OperationTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains a command that timed out because the metadata has lost its majority. A broker waits longer for a leader than most commands wait for
+ * the broker, so the failure itself often says only that no answer came.
+ *
+ * <p>For one command line.
+ */
+public final class MajorityHint implements Connector {
+    private static final String HELP = "'gokafka help storage recover'";
+    private static final String LAST_RESORT =
+            "Only if a majority of the brokers has lost its data for good, see " + HELP;
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private final Connector connector;
+    private volatile @Nullable ClientConfig used;
+
+    /** Watches the clients that a connector opens. */
+    public MajorityHint(Connector connector) {
+        this.connector = connector;
+    }
+
+    @Override
+    public GokafkaClient connect(ClientConfig config) {
+        used = config;
+        return connector.connect(config);
+    }
+
+    @Override
+    public Contact awaitBroker(Search search) throws InterruptedException {
+        return connector.awaitBroker(search);
+    }
+
+    @Override
+    public SchemaFormats schemaFormats() {
+        return connector.schemaFormats();
+    }
+
+    /** What to add to the message of a timeout. Asks the cluster for 2 s at most. */
+    public Optional<String> after(String message) {
+        ClientConfig config = used;
+        if (config == null || message.contains(HELP)) {
+            return Optional.empty();
+        }
+        if (message.contains("the broker is starting up")) {
+            return Optional.of("a broker also stays in this state until a majority of the metadata's voters is up. "
+                    + LAST_RESORT);
+        }
+        try (GokafkaClient client =
+                connector.connect(config.withOperationTimeout(PATIENCE).withRequestTimeout(PATIENCE))) {
+            return of(client.brokers().cluster());
+        } catch (RequestException | OperationTimeoutException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Says which voters are missing, when the metadata has no leader and cannot elect one. Pure. */
+    public static Optional<String> of(Metadata.Result cluster) {
+        List<BrokerId> voters = cluster.metadataVoters();
+        List<BrokerId> down = cluster.brokers().stream()
+                .filter(broker -> !broker.alive())
+                .map(BrokerInfo::id)
+                .filter(voters::contains)
+                .toList();
+        if (cluster.metadataLeader().isPresent() || down.isEmpty() || voters.size() - down.size() > voters.size() / 2) {
+            return Optional.empty();
+        }
+        return Optional.of("the cluster's metadata has no leader, because " + down.size() + " of its " + voters.size()
+                + " voters are down or cut off: start "
+                + down.stream().map(BrokerId::value).collect(Collectors.joining(", ")) + ". " + LAST_RESORT);
+    }
+}

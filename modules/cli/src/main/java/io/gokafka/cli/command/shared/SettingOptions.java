@@ -1,0 +1,38 @@
+package io.gokafka.cli.command.shared;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.request.AlterTopicConfig.Change;
+import io.gokafka.api.request.AlterTopicConfig.Operation;
+import io.gokafka.cli.error.CliException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The flags that change settings. */
+public final class SettingOptions {
+    @Parameter(
+            names = "--config",
+            order = 1,
+            placeholder = "KEY=VALUE",
+            description = "A setting and its new value; may be repeated")
+    private List<String> configs = new ArrayList<>();
+
+    @Parameter(
+            names = "--delete-config",
+            order = 2,
+            placeholder = "KEY",
+            description = "A setting that goes back to its default; may be repeated")
+    private List<String> deleted = new ArrayList<>();
+
+    /** At least one change. */
+    public List<Change> changes() {
+        List<Change> changes = new ArrayList<>();
+        NameValue.parse("--config", configs)
+                .forEach((key, value) -> changes.add(new Change(key, Operation.SET, Optional.of(value))));
+        deleted.forEach(key -> changes.add(new Change(key, Operation.DELETE, Optional.empty())));
+        if (changes.isEmpty()) {
+            throw CliException.usage("there is nothing to change; give --config or --delete-config");
+        }
+        return changes;
+    }
+}

@@ -1,0 +1,167 @@
+package io.gokafka.cli.command.storage;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.LogId;
+import io.gokafka.broker.offline.LogName;
+import io.gokafka.broker.offline.RecoveryOutlook;
+import io.gokafka.broker.offline.RecoveryOutlook.Partition;
+import io.gokafka.broker.offline.RecoveryOutlook.Risk;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What a recovery keeps and loses, for people and for programs. Pure.
+ *
+ * @param self the broker whose data directory is at hand
+ */
+record RecoveryViews(RecoveryOutlook outlook, BrokerId self, Instant now) {
+    private static final int MOST_NAMED = 10;
+
+    String text() {
+        return switch (outlook.stage()) {
+            case NOT_NEEDED ->
+                "Nothing to recover: the metadata can elect a leader among " + names(outlook.survivors())
+                        + ". Start as usual; 'gokafka topics recover' and 'gokafka brokers remove' work then.";
+            case INTERRUPTED ->
+                "An earlier recovery of broker " + self + " was interrupted. The broker starts only after the"
+                        + " recovery is complete.";
+            case NEEDED -> String.join("\n", losses());
+        };
+    }
+
+    private List<String> losses() {
+        List<String> lines = new ArrayList<>();
+        lines.add("Survivors:   " + names(outlook.survivors()));
+        lines.add("Lost:        " + names(outlook.lost()) + " (voters of the metadata: "
+                + names(outlook.metadataVoters()) + ")");
+        lines.add("Metadata:    of " + outlook.metadataFrom() + age());
+        lines.add("");
+        lines.add("What may be lost:");
+        lines.add("- Later changes of topics, settings, users and ACLs. A deleted user or topic may be back.");
+        for (Risk risk : Risk.values()) {
+            List<Partition> found = outlook.partitions().stream()
+                    .filter(each -> each.risk() == risk)
+                    .toList();
+            if (!found.isEmpty()) {
+                lines.add("- " + Amounts.plural(found.size(), "partition") + " " + meaning(risk));
+                lines.add("    " + byTopic(found));
+            }
+        }
+        addLogs(lines, outlook.damagedLogs(), "cannot be opened, and will be set aside");
+        addLogs(lines, outlook.unknownLogs(), "of no known topic, which the broker will delete");
+        lines.add("- The end of each log is kept even if it was never acknowledged. Open transactions are aborted,");
+        lines.add("  unless their producers go on. A recent transaction may be visible in some partitions only.");
+        lines.add("- Until new brokers join, records have fewer copies, whatever min.insync.replicas says.");
+        if (!outlook.metadataFrom().equals(self)) {
+            lines.add(
+                    "This list is by older metadata. The command on " + outlook.metadataFrom() + " shows all topics.");
+        }
+        lines.add("");
+        return lines;
+    }
+
+    private String age() {
+        return outlook.metadataTime()
+                .map(time -> ", last changed at " + time.truncatedTo(ChronoUnit.SECONDS) + " ("
+                        + Amounts.span(time.isBefore(now) ? Duration.between(time, now) : Duration.ZERO) + " ago)")
+                .orElse("");
+    }
+
+    private static String meaning(Risk risk) {
+        return switch (risk) {
+            case NO_REPLICA -> "without a replica on a survivor: ALL records are lost, and offsets restart at 0.";
+            case BEHIND -> "with a replica that was behind or being filled: MANY records may be lost.";
+            case FOLLOWER -> "with a follower's replica: the last records may be lost.";
+            case LEADER -> "with the last leader's replica: records are lost only if the others went on without it.";
+            case NONE -> "with a majority of the replicas: no acknowledged record is lost.";
+        };
+    }
+
+    /** Users' topics come before internal ones. */
+    private static String byTopic(List<Partition> partitions) {
+        Map<String, List<String>> topics = new TreeMap<>(
+                Comparator.comparing((String topic) -> topic.startsWith("__")).thenComparing(topic -> topic));
+        partitions.forEach(each -> topics.computeIfAbsent(each.name().topic(), _ -> new ArrayList<>())
+                .add(Integer.toString(each.name().partition())));
+        return some(topics.entrySet().stream()
+                .map(topic -> topic.getKey() + " [" + some(topic.getValue()) + "]")
+                .toList());
+    }
+
+    private static void addLogs(List<String> lines, List<LogId> logs, String fate) {
+        if (!logs.isEmpty()) {
+            lines.add("- " + Amounts.plural(logs.size(), "log") + " here " + fate + ":");
+            lines.add("    "
+                    + some(logs.stream().map(log -> LogName.of(log).shortName()).toList()));
+        }
+    }
+
+    private static String some(List<String> items) {
+        int more = items.size() - MOST_NAMED;
+        return more <= 0
+                ? String.join(", ", items)
+                : String.join(", ", items.subList(0, MOST_NAMED)) + " and " + more + " more (see --output json)";
+    }
+
+    private static String names(List<BrokerId> brokers) {
+        return brokers.isEmpty()
+                ? "none"
+                : brokers.stream().map(BrokerId::value).collect(Collectors.joining(", "));
+    }
+
+    /** What to do after the recovery. */
+    String next() {
+        List<BrokerId> others =
+                outlook.survivors().stream().filter(each -> !each.equals(self)).toList();
+        return "Recovered broker " + self + ". "
+                + (others.isEmpty()
+                        ? "Start it as usual."
+                        : "Run the same command on " + names(others) + ", then start all survivors as usual.")
+                + "\nNew brokers join with an empty data directory and --join-addr, and the topics get their replicas"
+                + " back.\nNever start a lost broker on its old data.";
+    }
+
+    void json(JsonWriter json, boolean wasApplied) {
+        json.object()
+                .field("broker", self.value())
+                .field("stage", word(outlook.stage()))
+                .name("recovered")
+                .value(wasApplied)
+                .strings("survivors", outlook.survivors())
+                .strings("lost", outlook.lost())
+                .strings("metadataVoters", outlook.metadataVoters())
+                .field("metadataFrom", outlook.metadataFrom().value())
+                .field(
+                        "metadataTime",
+                        outlook.metadataTime().map(Instant::toString).orElse(null))
+                .strings("damagedLogs", outlook.damagedLogs())
+                .strings("unknownLogs", outlook.unknownLogs())
+                .name("partitions")
+                .array();
+        if (outlook.stage() == RecoveryOutlook.Stage.NEEDED) {
+            outlook.partitions()
+                    .forEach(each -> json.object()
+                            .field("topic", each.name().topic())
+                            .field("partition", each.name().partition())
+                            .field("leader", each.leader().value())
+                            .field("endOffset", each.endOffset())
+                            .field("risk", word(each.risk()))
+                            .endObject());
+        }
+        json.endArray().endObject();
+    }
+
+    private static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

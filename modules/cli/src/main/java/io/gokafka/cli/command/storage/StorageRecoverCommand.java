@@ -1,0 +1,173 @@
+package io.gokafka.cli.command.storage;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.StorageContext;
+import io.gokafka.api.storage.StorageInspection;
+import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.broker.config.LogKeys;
+import io.gokafka.broker.offline.Recovery;
+import io.gokafka.broker.offline.RecoveryOutlook;
+import io.gokafka.broker.offline.StoppedBroker;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Texts;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a cluster of the brokers that are left, after a majority of the metadata's voters was lost for good. */
+public final class StorageRecoverCommand implements Command {
+    private static final int CONNECT_MILLIS = 2_000;
+
+    /** The export of a broker with 100,000 partitions takes a tenth of this. */
+    private static final long LARGEST_EXPORT = 256L << 20;
+
+    @Parameter(
+            names = "--accept-loss",
+            order = 1,
+            description = "Recover, and accept the losses that the command shows; without it nothing is changed")
+    private boolean acceptLoss;
+
+    @Parameter(
+            names = "--export",
+            order = 2,
+            placeholder = "FILE",
+            description = "With several survivors: only write where this broker's logs end, for --survivor")
+    private @Nullable Path export;
+
+    @Parameter(
+            names = "--survivor",
+            order = 3,
+            placeholder = "FILE",
+            description = "With several survivors: the export of one; repeat it for all, this broker too")
+    private List<String> survivors = new ArrayList<>();
+
+    @Parameter(
+            names = "--ignore-running",
+            order = 4,
+            description = "Recover although something listens at the raft address of a lost broker")
+    private boolean ignoreRunning;
+
+    @ParametersDelegate
+    private final StorageOptions storage = new StorageOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws IOException {
+        Path directory = StorageOptions.directory(invocation);
+        if (export != null) {
+            return export(invocation, directory, export);
+        }
+        Map<Path, String> exports = readExports();
+        try (StoppedBroker broker = acceptLoss ? StoppedBroker.toChange(directory) : StoppedBroker.toRead(directory)) {
+            storage.checkRecoverable(invocation, broker);
+            Recovery recovery;
+            try (StorageInspection inspection = storage.inspect(invocation, broker)) {
+                recovery = Recovery.plan(broker, inspection, exports);
+            }
+            return recover(invocation, broker, recovery);
+        }
+    }
+
+    private ExitCode export(Invocation invocation, Path directory, Path file) throws IOException {
+        if (acceptLoss || !survivors.isEmpty()) {
+            throw CliException.usage("--export only describes this broker: leave out --accept-loss and --survivor");
+        }
+        try (StoppedBroker broker = StoppedBroker.toRead(directory);
+                StorageInspection inspection = storage.inspect(invocation, broker)) {
+            storage.checkRecoverable(invocation, broker);
+            Files.writeString(file, Recovery.export(broker, inspection));
+            output.showLine(
+                    invocation.out(),
+                    "described broker " + broker.id() + " in " + file
+                            + "; copy the file to every survivor, and keep this broker stopped",
+                    json -> json.object()
+                            .field("broker", broker.id().value())
+                            .field("file", file.toString())
+                            .endObject());
+        }
+        return ExitCode.OK;
+    }
+
+    private Map<Path, String> readExports() throws IOException {
+        Map<Path, String> exports = new LinkedHashMap<>();
+        for (String name : survivors) {
+            Path file = Path.of(name);
+            if (!Files.isRegularFile(file) || Files.size(file) > LARGEST_EXPORT) {
+                throw CliException.usage("--survivor: '" + name + "' is no export; write one on each survivor by"
+                        + " 'gokafka storage recover DIR --export FILE'");
+            }
+            exports.put(file, new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        }
+        return exports;
+    }
+
+    private ExitCode recover(Invocation invocation, StoppedBroker broker, Recovery recovery) {
+        RecoveryOutlook outlook = recovery.outlook();
+        RecoveryViews views = new RecoveryViews(outlook, broker.id(), Instant.now());
+        if (!output.isJson()) {
+            invocation.out().line(Texts.printableLines(views.text()));
+            invocation.out().flush();
+        }
+        boolean isNeeded = outlook.stage() != RecoveryOutlook.Stage.NOT_NEEDED;
+        if (isNeeded && acceptLoss) {
+            if (outlook.stage() == RecoveryOutlook.Stage.NEEDED && !ignoreRunning) {
+                new TreeMap<>(outlook.lostRaftAddresses()).forEach(StorageRecoverCommand::refuseIfRunning);
+            }
+            apply(invocation, broker, recovery);
+        }
+        if (output.isJson() || (isNeeded && acceptLoss)) {
+            output.showLine(invocation.out(), views.next(), json -> views.json(json, isNeeded && acceptLoss));
+        }
+        if (isNeeded && !acceptLoss) {
+            throw CliException.usage("nothing was changed. If the other brokers are only down, start them: nothing is"
+                    + " lost then. If their data is gone for good, copy " + broker.path()
+                    + " as a backup, and add --accept-loss");
+        }
+        return ExitCode.OK;
+    }
+
+    /** A broker that runs still has data, or is part of a majority that this machine does not see. */
+    private static void refuseIfRunning(BrokerId broker, HostPort raft) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(raft.host(), raft.port()), CONNECT_MILLIS);
+        } catch (IOException _) {
+            return; // expected of a lost broker; only the operator's --accept-loss says that its data is gone
+        }
+        throw CliException.usage("nothing was changed: broker '" + broker + "' seems to run, because its raft address "
+                + raft + " accepts connections. If that broker has its data, stop it and keep it by --export and"
+                + " --survivor; see 'gokafka help storage recover'. If it has no data, stop it, or add"
+                + " --ignore-running");
+    }
+
+    private void apply(Invocation invocation, StoppedBroker broker, Recovery recovery) {
+        StorageProvider provider = storage.provider(invocation, broker.storage());
+        Settings settings = storage.settings(invocation, provider);
+        recovery.apply(
+                () -> provider.open(new StorageContext(broker.storageFolder(), settings, Clock.systemUTC())),
+                new LogConfig(settings.get(LogKeys.SEGMENT_BYTES), settings.get(LogKeys.SEGMENT_AGE)),
+                Instant.now());
+    }
+}

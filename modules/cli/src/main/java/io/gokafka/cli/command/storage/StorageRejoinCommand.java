@@ -1,0 +1,58 @@
+package io.gokafka.cli.command.storage;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.LogId;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.storage.StorageContext;
+import io.gokafka.api.storage.StorageInspection;
+import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.broker.offline.Rejoin;
+import io.gokafka.broker.offline.StoppedBroker;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+
+/** Sets a stopped broker's data aside, so that the broker returns as one with an empty disk. */
+public final class StorageRejoinCommand implements Command {
+    @Parameter(
+            names = "--keep-only-replicas",
+            order = 1,
+            description = "Keep the partitions in service that have no other replica")
+    private boolean keepsOnlyReplicas;
+
+    @ParametersDelegate
+    private final StorageOptions storage = new StorageOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        try (StoppedBroker broker = StoppedBroker.toChange(StorageOptions.directory(invocation))) {
+            Path place = keepsOnlyReplicas ? keepOnlyReplicas(invocation, broker) : Rejoin.apply(broker);
+            invocation
+                    .out()
+                    .line("the data of broker " + broker.id() + " is set aside in " + place
+                            + ", which is a whole data directory.");
+            invocation
+                    .out()
+                    .line(
+                            "Start the broker with its cluster's --join-addr. The broker then copies its replicas from the leaders.");
+        }
+        return ExitCode.OK;
+    }
+
+    private Path keepOnlyReplicas(Invocation invocation, StoppedBroker broker) {
+        List<LogId> logs;
+        try (StorageInspection inspection = storage.inspect(invocation, broker)) {
+            logs = Rejoin.onlyReplicas(broker, inspection);
+        }
+        StorageProvider provider = storage.provider(invocation, broker.storage());
+        Settings settings = storage.settings(invocation, provider);
+        return logs.isEmpty()
+                ? Rejoin.apply(broker)
+                : Rejoin.applyKeeping(
+                        broker, logs, folder -> provider.open(new StorageContext(folder, settings, Clock.systemUTC())));
+    }
+}

@@ -1,0 +1,54 @@
+package io.gokafka.cli.command.topics;
+
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.PlannedMove;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import java.time.Duration;
+import java.util.List;
+
+/** Moves of partitions as text and JSON. */
+public final class MoveViews {
+    private MoveViews() {}
+
+    /** One sentence about all moves in progress. */
+    public static String summary(DescribeStatus.Result status) {
+        long total =
+                status.moves().stream().mapToLong(DescribeStatus.Move::total).sum();
+        long seconds = status.secondsLeftToMove().orElse(-1);
+        return "Moving " + Amounts.plural(status.moves().size(), "partition") + ": "
+                + Amounts.bytes(total - status.bytesLeftToMove()) + " of " + Amounts.bytes(total) + " copied"
+                + (seconds < 0 ? "" : ", about " + Amounts.span(Duration.ofSeconds(seconds)) + " left")
+                + ". 'gokafka brokers throttle' shows the limits.";
+    }
+
+    public static String copied(DescribeStatus.Move move) {
+        return Amounts.bytes(move.copied()) + " of " + Amounts.bytes(move.total());
+    }
+
+    /** Empty without an estimate. */
+    public static String timeLeft(DescribeStatus.Move move) {
+        return move.secondsLeft().isEmpty()
+                ? ""
+                : Amounts.span(Duration.ofSeconds(move.secondsLeft().getAsLong()));
+    }
+
+    static Table table(List<PlannedMove> moves) {
+        Table table = Table.of("PARTITION", "FROM", "TO");
+        moves.forEach(
+                move -> table.row(move.partition(), TopicViews.joined(move.from()), TopicViews.joined(move.to())));
+        return table;
+    }
+
+    static void json(JsonWriter json, List<PlannedMove> moves) {
+        json.array();
+        moves.forEach(move -> json.object()
+                .field("topic", move.partition().topic())
+                .field("partition", move.partition().partition())
+                .strings("from", move.from())
+                .strings("replicas", move.to())
+                .endObject());
+        json.endArray();
+    }
+}

@@ -1,0 +1,85 @@
+package io.gokafka.cli.command.topics;
+
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.OperationTimeoutException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Waits until the partitions of a topic that was just created have leaders, and can be used: thousands take minutes. */
+final class NewTopic {
+    /** Without a time of the user's, this long without a further leader is enough: brokers may be down. */
+    private static final Duration STANDSTILL = Duration.ofSeconds(15);
+
+    private static final Duration QUIET = Duration.ofSeconds(1);
+    private static final long FIRST_PAUSE_MILLIS = 20;
+    private static final long LONGEST_PAUSE_MILLIS = 500;
+
+    private final GokafkaClient client;
+    private final PrintStream err;
+    private final long start = System.nanoTime();
+    private final Optional<Duration> asked;
+
+    /**
+     * For one topic, whose creation begins now.
+     *
+     * @param asked how long the user wants to wait for all of it, if he has said so
+     */
+    NewTopic(GokafkaClient client, PrintStream err, Optional<Duration> asked) {
+        this.client = client;
+        this.err = err;
+        this.asked = asked;
+    }
+
+    /** How many partitions have no leader. */
+    static long withoutLeader(Metadata.Topic topic) {
+        return topic.partitions().stream().filter(p -> p.leader().isEmpty()).count();
+    }
+
+    /** The topic as it is when all its partitions have leaders, or the time is up. */
+    Metadata.Topic await(Metadata.Topic created) throws InterruptedException {
+        Metadata.Topic topic = created;
+        long missing = withoutLeader(topic);
+        long lastNews = System.nanoTime();
+        long pause = FIRST_PAUSE_MILLIS;
+        boolean shown = false;
+        while (missing > 0 && !isTimeUp(lastNews)) {
+            TimeUnit.MILLISECONDS.sleep(pause);
+            pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+            topic = described(topic);
+            long now = withoutLeader(topic);
+            lastNews = now < missing ? System.nanoTime() : lastNews;
+            missing = now;
+            if (Terminal.errorIsScreen() && System.nanoTime() - start > QUIET.toNanos()) {
+                err.print("\r" + (topic.partitions().size() - missing) + " of "
+                        + Amounts.plural(topic.partitions().size(), "partition") + " can be used ");
+                err.flush();
+                shown = true;
+            }
+        }
+        if (shown) {
+            err.print("\r" + " ".repeat(60) + "\r");
+            err.flush();
+        }
+        return topic;
+    }
+
+    private boolean isTimeUp(long lastNews) {
+        long now = System.nanoTime();
+        return asked.map(time -> now - start > time.toNanos()).orElse(now - lastNews > STANDSTILL.toNanos());
+    }
+
+    /** The topic is there, whatever becomes of the question. */
+    private Metadata.Topic described(Metadata.Topic last) {
+        try {
+            return client.topics().describe(last.name());
+        } catch (RequestException | OperationTimeoutException e) {
+            return last;
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.gokafka.cli.command.topics;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.client.OperationTimeoutException;
+import io.gokafka.client.Topics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Asks for the offsets of a topic's partitions: many at a time, which the transport puts together. */
+final class PartitionOffsets {
+    private static final int AT_ONCE = 4000;
+
+    private PartitionOffsets() {}
+
+    /**
+     * The offsets in the order of the partitions; unknown where there is no leader, or no answer within the time for all of them.
+     *
+     * @param atMost how long to wait for all together
+     */
+    static List<TopicViews.Offsets> of(Topics topics, Metadata.Topic topic, Duration atMost) {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        ExecutorService executor =
+                Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory());
+        try {
+            List<Future<TopicViews.Offsets>> asked = topic.partitions().stream()
+                    .map(partition -> executor.submit(() -> of(topics, topic.name(), partition)))
+                    .toList();
+            List<TopicViews.Offsets> offsets = new ArrayList<>(asked.size());
+            for (Future<TopicViews.Offsets> answer : asked) {
+                offsets.add(await(answer, deadline));
+            }
+            return offsets;
+        } finally {
+            executor.shutdownNow();
+        }
+    }
+
+    private static TopicViews.Offsets await(Future<TopicViews.Offsets> answer, long deadline) {
+        try {
+            return answer.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | CancellationException e) {
+            return TopicViews.Offsets.UNKNOWN;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return TopicViews.Offsets.UNKNOWN;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        }
+    }
+
+    /** The rest of the description is worth having without them. */
+    private static TopicViews.Offsets of(Topics topics, String topic, Metadata.Partition partition) {
+        if (partition.leader().isEmpty()) {
+            return TopicViews.Offsets.UNKNOWN;
+        }
+        TopicPartition which = new TopicPartition(topic, partition.partition());
+        try {
+            return new TopicViews.Offsets(
+                    OptionalLong.of(topics.offset(which, new ListOffsets.Query.Earliest())),
+                    OptionalLong.of(topics.offset(which, new ListOffsets.Query.Latest())));
+        } catch (RequestException | OperationTimeoutException e) {
+            return TopicViews.Offsets.UNKNOWN;
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.gokafka.cli.command.topics;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.command.shared.BrokerIds;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.NameValue;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.client.GokafkaClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Creates a topic. */
+public final class TopicsCreateCommand implements Command {
+    @Parameter(
+            names = "--partitions",
+            order = 1,
+            placeholder = "N",
+            description = "How many partitions (default: the cluster's default-partitions)")
+    private @Nullable Integer partitions;
+
+    @Parameter(
+            names = "--replication-factor",
+            order = 2,
+            placeholder = "N",
+            description = "How many replicas a partition has (default: the cluster's default-replication-factor)")
+    private @Nullable Integer replicationFactor;
+
+    @Parameter(
+            names = "--config",
+            order = 3,
+            placeholder = "KEY=VALUE",
+            description = "A setting of the topic; may be repeated")
+    private List<String> configs = new ArrayList<>();
+
+    @Parameter(
+            names = "--replicas",
+            order = 4,
+            placeholder = "ID[,ID...]",
+            description = "The brokers of a partition, the preferred leader first; once for each partition")
+    private List<String> replicas = new ArrayList<>();
+
+    @Parameter(
+            names = "--if-not-exists",
+            order = 5,
+            description = "Succeed also when there is such a topic, which stays as it is")
+    private boolean ifNotExists;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws InterruptedException {
+        String name = TopicOptions.name(invocation);
+        Map<String, String> settings = NameValue.parse("--config", configs);
+        List<List<BrokerId>> places =
+                replicas.stream().map(ids -> BrokerIds.ids("--replicas", ids)).toList();
+        if (!places.isEmpty() && (partitions != null || replicationFactor != null)) {
+            throw CliException.usage(
+                    "--replicas says how many partitions and replicas there are, so that --partitions and"
+                            + " --replication-factor must not");
+        }
+        try (GokafkaClient client = connection.connect(invocation)) {
+            NewTopic waiting = new NewTopic(client, invocation.terminal().err(), connection.timeout());
+            Optional<Metadata.Topic> created = create(client, name, places, settings);
+            if (created.isEmpty()) {
+                Metadata.Topic there = client.topics().describe(name);
+                output.showLine(invocation.out(), "topic " + name + " exists", json -> TopicViews.json(json, there));
+                return ExitCode.OK;
+            }
+            Metadata.Topic topic = waiting.await(created.get());
+            long missing = NewTopic.withoutLeader(topic);
+            String text = "created topic " + name + " with "
+                    + Amounts.plural(topic.partitions().size(), "partition") + ", replication factor "
+                    + factor(topic)
+                    + (missing == 0
+                            ? ""
+                            : "; " + missing + " of them have no leader yet: they are still being made, or brokers are"
+                                    + " missing; see 'gokafka topics describe " + name + "'");
+            output.showLine(invocation.out(), text, json -> TopicViews.json(json, topic));
+        }
+        return ExitCode.OK;
+    }
+
+    private static String factor(Metadata.Topic topic) {
+        int made = topic.partitions().getFirst().replicas().size();
+        return made
+                + (made < topic.replicationFactor()
+                        ? " (rises to " + topic.replicationFactor() + " as brokers join)"
+                        : "");
+    }
+
+    /** The new topic; empty when there is one of the name, and that is as good. */
+    private Optional<Metadata.Topic> create(
+            GokafkaClient client, String name, List<List<BrokerId>> places, Map<String, String> settings) {
+        try {
+            return Optional.of(
+                    places.isEmpty()
+                            ? client.topics()
+                                    .create(name, orDefault(partitions), orDefault(replicationFactor), settings)
+                            : client.topics().create(name, places, settings));
+        } catch (RequestException e) {
+            if (ifNotExists && e.code() == ErrorCode.TOPIC_EXISTS) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** To the broker, 0 says that nobody has chosen. */
+    private static int orDefault(@Nullable Integer number) {
+        return number == null ? 0 : number;
+    }
+}

@@ -1,0 +1,108 @@
+package io.gokafka.cli.command.topics;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.Racks;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListReassignments.Reassignment;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.MajorityHint;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.shared.SettingViews;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Describes a topic, with the offsets of its partitions. */
+public final class TopicsDescribeCommand implements Command {
+    private static final Duration FOR_OFFSETS = Duration.ofSeconds(15);
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String name = TopicOptions.name(invocation);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            Metadata.Topic topic = client.topics().describe(name);
+            List<TopicViews.Offsets> offsets = PartitionOffsets.of(
+                    client.topics(), topic, connection.timeout().orElse(FOR_OFFSETS));
+            TopicViews.Whole whole = new TopicViews.Whole(
+                    topic, offsets, ifAllowed(() -> client.topics().settings(name)), moves(invocation, client, name));
+            if (!output.isJson()) {
+                invocation.out().text(heading(whole));
+            }
+            output.show(invocation.out(), () -> TopicViews.partitions(whole), json -> TopicViews.json(json, whole));
+            warnOfRacks(invocation, topic, new Racks(client.brokers().list()));
+            if (topic.lowestFactor() > 0) {
+                invocation
+                        .terminal()
+                        .err()
+                        .println(
+                                "warning: the partitions have different replication factors; see 'gokafka topics alter "
+                                        + name + " --replication-factor N'");
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /** Only the metadata's leader lists moves, and operators need the rest of the description most during an outage. */
+    private static Map<Integer, Reassignment> moves(Invocation invocation, GokafkaClient client, String topic) {
+        Metadata.Result cluster = client.brokers().cluster();
+        if (cluster.metadataLeader().isEmpty()) {
+            invocation
+                    .terminal()
+                    .err()
+                    .println("warning: moves are not shown, because "
+                            + MajorityHint.of(cluster).orElse("the cluster's metadata has no leader"));
+            return Map.of();
+        }
+        return ifAllowed(client.partitions()::moving).stream()
+                .filter(move -> move.topic().equals(topic))
+                .collect(Collectors.toMap(Reassignment::partition, move -> move));
+    }
+
+    private static void warnOfRacks(Invocation invocation, Metadata.Topic topic, Racks racks) {
+        invocation.out().flush();
+        topic.partitions()
+                .forEach(each -> racks.problem(each.replicas())
+                        .ifPresent(problem -> invocation
+                                .terminal()
+                                .err()
+                                .println(Texts.printable("warning: partition " + each.partition() + ": " + problem
+                                        + "; see 'gokafka topics move'"))));
+    }
+
+    private static String heading(TopicViews.Whole whole) {
+        Metadata.Topic topic = whole.topic();
+        return "Topic:               " + topic.name() + "\nId:                  " + topic.id()
+                + "\nReplication factor:  " + TopicViews.factor(topic) + "\nSettings:            "
+                + (whole.settings().isEmpty()
+                        ? "not shown without the right describe-configs"
+                        : SettingViews.changed(whole.settings()))
+                + "\n\n";
+    }
+
+    /** Who may see a topic need not be allowed to see its settings or the cluster's moves. */
+    private static <T> List<T> ifAllowed(Supplier<List<T>> question) {
+        try {
+            return question.get();
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.TOPIC_DENIED || e.code() == ErrorCode.CLUSTER_DENIED) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+}

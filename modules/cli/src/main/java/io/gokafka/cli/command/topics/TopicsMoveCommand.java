@@ -1,0 +1,210 @@
+package io.gokafka.cli.command.topics;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.Racks;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListReassignments.Reassignment;
+import io.gokafka.api.request.MoveReplicas;
+import io.gokafka.api.request.PlannedMove;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.command.shared.BrokerIds;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.shared.TargetOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.client.GokafkaClient;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Moves a partition, a topic, or a broker's replicas to other brokers, or gives up such moves. */
+public final class TopicsMoveCommand implements Command {
+    @Parameter(names = "--partition", order = 1, placeholder = "N", description = "The partition, from 0")
+    private @Nullable Integer partition;
+
+    @Parameter(
+            names = "--to",
+            order = 2,
+            placeholder = "ID[,ID...]",
+            description =
+                    "The new replicas, the preferred leader first; with --all or --from, the brokers to choose from")
+    private @Nullable String to;
+
+    @Parameter(names = "--cancel", order = 3, description = "Cancel the reassignment in progress")
+    private boolean cancel;
+
+    @Parameter(names = "--wait", order = 4, description = "Show the progress until the reassignment has ended")
+    private boolean waits;
+
+    @Parameter(names = "--force", order = 5, description = "Reassign even into fewer racks than possible")
+    private boolean force;
+
+    @Parameter(names = "--all", order = 6, description = "Spread all partitions of the topic over the brokers of --to")
+    private boolean all;
+
+    @Parameter(
+            names = "--from",
+            order = 7,
+            placeholder = "ID",
+            description = "Move the replicas of this broker away: those of the topic, or without NAME all")
+    private @Nullable String from;
+
+    @Parameter(names = "--dry-run", order = 8, description = "With --all or --from: only show the moves")
+    private boolean dryRun;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) throws InterruptedException {
+        checkFlags();
+        if (all || from != null) {
+            moveMany(invocation);
+        } else {
+            moveOne(invocation);
+        }
+        return ExitCode.OK;
+    }
+
+    private void checkFlags() {
+        long scopes = Stream.of(partition != null, all, from != null)
+                .filter(given -> given)
+                .count();
+        if (scopes != 1) {
+            throw CliException.usage(
+                    scopes == 0
+                            ? "--partition is missing; write --partition N, --all for the whole topic, or --from ID for a broker's replicas"
+                            : "--partition, --all and --from exclude each other");
+        }
+        if (to != null && cancel) {
+            throw CliException.usage("--to and --cancel exclude each other");
+        }
+        if (to == null && !cancel && from == null) {
+            throw CliException.usage("--to is missing; write --to ID[,ID...], or --cancel");
+        }
+        if (dryRun && (cancel || partition != null)) {
+            throw CliException.usage("--dry-run goes only with --all or --from, and not with --cancel");
+        }
+    }
+
+    private void moveOne(Invocation invocation) throws InterruptedException {
+        TopicPartition where = TopicOptions.partition(invocation, partition);
+        List<BrokerId> replicas = to == null ? List.of() : BrokerIds.ids("--to", to);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            if (cancel) {
+                client.partitions().stopMoving(where);
+            } else {
+                checkRacks(new Racks(client.brokers().list()), replicas, "after this move");
+                client.partitions().move(where, replicas);
+                if (waits) {
+                    MoveWait.untilEnded(client, invocation.terminal(), where::equals);
+                    MoveWait.checkArrived(client, Map.of(where, replicas));
+                }
+            }
+        }
+        output.showLine(
+                invocation.out(),
+                cancel
+                        ? "gave up the move of " + where
+                        : waits
+                                ? "moved " + where + " to " + to
+                                : "moving " + where + " to " + to + "; see 'gokafka topics moves'",
+                json -> json.object()
+                        .field("topic", where.topic())
+                        .field("partition", where.partition())
+                        .strings("replicas", replicas)
+                        .endObject());
+    }
+
+    private void checkRacks(Racks racks, List<BrokerId> replicas, String when) {
+        racks.problem(replicas).filter(_ -> !force).ifPresent(problem -> {
+            throw CliException.failed(when + " " + problem + "; choose other brokers, or add --force");
+        });
+    }
+
+    private void moveMany(Invocation invocation) throws InterruptedException {
+        Optional<String> topic = all
+                ? Optional.of(TopicOptions.name(invocation))
+                : Optional.ofNullable(invocation.plain().next()).map(TargetOptions::checkedTopic);
+        invocation.plain().end();
+        Optional<BrokerId> source = Optional.ofNullable(from).map(BrokerIds::named);
+        List<BrokerId> targets = to == null ? List.of() : BrokerIds.ids("--to", to);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            topic.ifPresent(client.topics()::describe); // a misspelt topic has no moves, but that is no success
+            Predicate<Reassignment> isMeant =
+                    move -> topic.map(move.topic()::equals).orElse(true)
+                            && source.map(move.removing()::contains).orElse(true);
+            if (cancel) {
+                cancelMany(invocation, client, moving(client, isMeant));
+                return;
+            }
+            List<PlannedMove> moves = client.partitions().move(new MoveReplicas(topic, source, targets, true));
+            Racks racks = new Racks(client.brokers().list());
+            moves.forEach(move -> checkRacks(racks, move.to(), "after the move of " + move.partition()));
+            if (!dryRun) {
+                moves = client.partitions().move(new MoveReplicas(topic, source, targets, false));
+            }
+            Set<TopicPartition> awaited = new HashSet<>(MoveWait.targets(moves).keySet());
+            if (waits && !dryRun) {
+                awaited.addAll(moving(client, isMeant)); // an earlier call may have begun them
+                MoveWait.untilEnded(client, invocation.terminal(), awaited::contains);
+                MoveWait.checkArrived(client, MoveWait.targets(moves));
+            }
+            show(invocation, moves, awaited.size());
+        }
+    }
+
+    private static List<TopicPartition> moving(GokafkaClient client, Predicate<Reassignment> isMeant) {
+        return client.partitions().moving().stream()
+                .filter(isMeant)
+                .map(move -> new TopicPartition(move.topic(), move.partition()))
+                .toList();
+    }
+
+    private void cancelMany(Invocation invocation, GokafkaClient client, List<TopicPartition> moving) {
+        List<TopicPartition> cancelled = new ArrayList<>();
+        for (TopicPartition each : moving) {
+            try {
+                client.partitions().stopMoving(each);
+                cancelled.add(each);
+            } catch (RequestException e) {
+                if (e.code() != ErrorCode.NO_REASSIGNMENT) { // else the move has ended meanwhile
+                    throw e;
+                }
+            }
+        }
+        output.showLine(
+                invocation.out(),
+                "gave up the moves of " + Amounts.plural(cancelled.size(), "partition"),
+                json -> json.object().strings("cancelled", cancelled).endObject());
+    }
+
+    private void show(Invocation invocation, List<PlannedMove> moves, int partitions) {
+        String count = Amounts.plural(partitions, "partition");
+        String text;
+        if (partitions == 0) {
+            text = "there is nothing to move";
+        } else if (dryRun) {
+            text = MoveViews.table(moves).render() + "would move " + count;
+        } else {
+            text = waits ? "moved " + count : "moving " + count + "; see 'gokafka topics moves'";
+        }
+        output.showLine(invocation.out(), text, json -> MoveViews.json(json, moves));
+    }
+}

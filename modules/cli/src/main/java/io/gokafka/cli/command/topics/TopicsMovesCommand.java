@@ -1,0 +1,102 @@
+package io.gokafka.cli.command.topics;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.ListReassignments.Reassignment;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.OperationTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Lists the partitions that are being moved, with their progress. */
+public final class TopicsMovesCommand implements Command {
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<Reassignment> moves = client.partitions().moving();
+            Optional<DescribeStatus.Result> status = moves.isEmpty() ? Optional.empty() : statusWithMoves(client);
+            Map<TopicPartition, DescribeStatus.Move> progress = status.stream()
+                    .flatMap(found -> found.moves().stream())
+                    .collect(Collectors.toMap(DescribeStatus.Move::partition, move -> move));
+            output.show(invocation.out(), () -> table(moves, progress), json -> json(json, moves, progress));
+            if (!output.isJson() && status.isPresent()) {
+                invocation.out().flush();
+                invocation.terminal().err().println(MoveViews.summary(status.get()));
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /** The list is right without the progress, which a broker of an earlier version does not tell. */
+    private static Optional<DescribeStatus.Result> statusWithMoves(GokafkaClient client) {
+        try {
+            return Optional.of(client.brokers().status())
+                    .filter(status -> !status.moves().isEmpty());
+        } catch (RequestException | OperationTimeoutException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Table table(List<Reassignment> moves, Map<TopicPartition, DescribeStatus.Move> progress) {
+        Table table = progress.isEmpty()
+                ? Table.of("TOPIC", "PARTITION", "REPLICAS", "ADDING", "REMOVING")
+                : Table.of("TOPIC", "PARTITION", "REPLICAS", "ADDING", "REMOVING", "COPIED", "TIME LEFT");
+        for (Reassignment move : moves) {
+            List<Object> cells = new ArrayList<>(List.of(
+                    move.topic(),
+                    move.partition(),
+                    TopicViews.joined(move.replicas()),
+                    TopicViews.joined(move.adding()),
+                    TopicViews.joined(move.removing())));
+            if (!progress.isEmpty()) {
+                cells.add(find(progress, move).map(MoveViews::copied).orElse(""));
+                cells.add(find(progress, move).map(MoveViews::timeLeft).orElse(""));
+            }
+            table.row(cells.toArray());
+        }
+        return table;
+    }
+
+    private static void json(
+            JsonWriter json, List<Reassignment> moves, Map<TopicPartition, DescribeStatus.Move> progress) {
+        json.array();
+        for (Reassignment move : moves) {
+            json.object()
+                    .field("topic", move.topic())
+                    .field("partition", move.partition())
+                    .strings("replicas", move.replicas())
+                    .strings("adding", move.adding())
+                    .strings("removing", move.removing());
+            find(progress, move).ifPresent(found -> {
+                json.field("copied", found.copied()).field("total", found.total());
+                found.secondsLeft().ifPresent(seconds -> json.field("secondsLeft", seconds));
+            });
+            json.endObject();
+        }
+        json.endArray();
+    }
+
+    private static Optional<DescribeStatus.Move> find(
+            Map<TopicPartition, DescribeStatus.Move> progress, Reassignment move) {
+        return Optional.ofNullable(progress.get(new TopicPartition(move.topic(), move.partition())));
+    }
+}

@@ -1,0 +1,123 @@
+package io.gokafka.cli.command.topics;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.MajorityHint;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.OperationTimeoutException;
+import java.util.List;
+import java.util.Optional;
+
+/** Has the best replica that is left lead, where a majority is lost for good. */
+public final class TopicsRecoverCommand implements Command {
+    @Parameter(
+            names = "--accept-loss",
+            order = 1,
+            description = "Accept the loss of records that the best remaining replica lacks")
+    private boolean acceptLoss;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    /**
+     * What came of a partition.
+     *
+     * @param partition the partition
+     * @param failure why it still has no leader; empty when it has
+     */
+    private record Outcome(TopicPartition partition, String failure) {}
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String name = TopicOptions.name(invocation);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            MajorityHint.of(client.brokers().cluster()).ifPresent(why -> {
+                throw new RequestException(ErrorCode.NO_LEADER, "nothing was done: " + why);
+            });
+            List<Outcome> outcomes = client.topics().describe(name).partitions().stream()
+                    .flatMap(partition -> recover(client, new TopicPartition(name, partition.partition())).stream())
+                    .toList();
+            if (outcomes.isEmpty() && !output.isJson()) {
+                invocation.out().line("every partition of " + name + " has a leader: nothing was done");
+                return ExitCode.OK;
+            }
+            Metadata.Topic now = client.topics().describe(name);
+            output.show(invocation.out(), () -> table(outcomes, now), json -> json(json, outcomes, now));
+            if (!output.isJson()) {
+                client.brokers().cluster().brokers().stream()
+                        .filter(broker -> !broker.alive())
+                        .forEach(lost -> invocation.out().line(nextFor(lost.id())));
+            }
+            boolean allGoOn = outcomes.stream().allMatch(o -> o.failure().isEmpty());
+            if (!allGoOn && !acceptLoss) {
+                throw CliException.usage("nothing was done where acknowledged records may be lost. "
+                        + "Brokers that are merely down are better started: partitions then get leaders by themselves. "
+                        + "If they are gone for good, write --accept-loss");
+            }
+            return allGoOn ? ExitCode.OK : ExitCode.FAILED;
+        }
+    }
+
+    /** Until then the partitions wait for it, instead of being copied to another one. */
+    private static String nextFor(BrokerId lost) {
+        return "broker " + lost + " is down: if it is lost, have its replicas made elsewhere by gokafka brokers remove "
+                + lost;
+    }
+
+    /** Empty when it has a leader, which brokers know better than the metadata. One that fails does not keep the others from going on. */
+    private Optional<Outcome> recover(GokafkaClient client, TopicPartition partition) {
+        try {
+            return (acceptLoss
+                            ? client.partitions().electUncleanLeader(partition)
+                            : client.partitions().electLeaderWithoutLoss(partition))
+                    ? Optional.of(new Outcome(partition, ""))
+                    : Optional.empty();
+        } catch (RequestException | OperationTimeoutException e) {
+            if (e instanceof RequestException refusal && refusal.code() == ErrorCode.UNSUPPORTED && !acceptLoss) {
+                throw refusal;
+            }
+            return Optional.of(new Outcome(partition, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static Optional<BrokerId> leader(Outcome outcome, Metadata.Topic now) {
+        return now.partitions().get(outcome.partition().partition()).leader();
+    }
+
+    private static Table table(List<Outcome> outcomes, Metadata.Topic now) {
+        Table table = Table.of("TOPIC", "PARTITION", "LEADER", "RESULT");
+        outcomes.forEach(o -> table.row(
+                o.partition().topic(),
+                o.partition().partition(),
+                leader(o, now).map(BrokerId::value).orElse("-"),
+                o.failure().isEmpty() ? "goes on" : o.failure()));
+        return table;
+    }
+
+    private static void json(JsonWriter json, List<Outcome> outcomes, Metadata.Topic now) {
+        json.array();
+        outcomes.forEach(o -> json.object()
+                .field("topic", o.partition().topic())
+                .field("partition", o.partition().partition())
+                .field("leader", leader(o, now).map(BrokerId::value).orElse(null))
+                .field("failure", o.failure().isEmpty() ? null : o.failure())
+                .endObject());
+        json.endArray();
+    }
+}

@@ -1,0 +1,91 @@
+package io.gokafka.cli.command.transactions;
+
+import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.cli.args.Values;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.shared.TargetOptions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import org.jspecify.annotations.Nullable;
+
+/** Aborts the open transaction of a producer, or in one partition a transaction that no coordinator knows. */
+public final class TransactionsAbortCommand implements Command {
+    @Parameter(
+            names = "--topic",
+            order = 1,
+            placeholder = "NAME",
+            description = "Instead of a producer: the topic in which a transaction hangs")
+    private @Nullable String topic;
+
+    @Parameter(names = "--partition", order = 2, placeholder = "N", description = "The partition, from 0")
+    private @Nullable Integer partition;
+
+    @Parameter(
+            names = "--start-offset",
+            order = 3,
+            placeholder = "OFFSET",
+            description = "Where the transaction begins there; 'topics producers' shows it")
+    private @Nullable String start;
+
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String name = invocation.plain().next();
+        invocation.plain().end();
+        boolean hangs = topic != null || partition != null || start != null;
+        if ((name != null) == hangs) {
+            throw CliException.usage(
+                    "give the transactional id of a producer, or --topic, --partition and --start-offset"
+                            + " of a transaction that hangs; see 'gokafka help transactions abort'");
+        }
+        return name != null ? abort(invocation, name) : abortHanging(invocation);
+    }
+
+    private ExitCode abort(Invocation invocation, String name) {
+        try (GokafkaClient client = connection.connect(invocation)) {
+            boolean aborted = client.transactions().abort(name);
+            output.showLine(
+                    invocation.out(),
+                    (aborted ? "aborted the transaction of " + name : name + " had no open transaction")
+                            + "; the producer is refused until it starts anew",
+                    json -> json.object()
+                            .field("transactionalId", name)
+                            .name("aborted")
+                            .value(aborted)
+                            .endObject());
+        }
+        return ExitCode.OK;
+    }
+
+    private ExitCode abortHanging(Invocation invocation) {
+        if (topic == null || partition == null || start == null) {
+            throw CliException.usage("--topic, --partition and --start-offset go together");
+        }
+        TopicPartition where =
+                new TopicPartition(TargetOptions.checkedTopic(topic), Values.partition(partition.toString()));
+        long offset = Values.offset("--start-offset", start);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            client.transactions().abort(where, offset);
+            output.showLine(
+                    invocation.out(),
+                    "aborted the transaction that began at offset " + offset + " of " + where,
+                    json -> json.object()
+                            .field("topic", where.topic())
+                            .field("partition", where.partition())
+                            .field("startOffset", offset)
+                            .endObject());
+        }
+        return ExitCode.OK;
+    }
+}

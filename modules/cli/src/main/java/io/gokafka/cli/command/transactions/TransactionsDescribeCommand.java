@@ -1,0 +1,36 @@
+package io.gokafka.cli.command.transactions;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.DescribeTransaction;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+
+/** Describes a transactional producer, and the partitions of its open transaction. */
+public final class TransactionsDescribeCommand implements Command {
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String name = invocation.plain().required("NAME");
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            DescribeTransaction.Result producer = client.transactions().describe(name);
+            if (!output.isJson()) {
+                invocation.out().text(TransactionViews.heading(name, producer));
+            }
+            output.show(
+                    invocation.out(),
+                    () -> TransactionViews.partitions(producer),
+                    json -> TransactionViews.json(json, name, producer));
+        }
+        return ExitCode.OK;
+    }
+}

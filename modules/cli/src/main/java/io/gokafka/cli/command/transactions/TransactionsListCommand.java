@@ -1,0 +1,53 @@
+package io.gokafka.cli.command.transactions;
+
+import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.request.ListTransactions.Transaction;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+
+/** Lists the transactional producers. */
+public final class TransactionsListCommand implements Command {
+    @ParametersDelegate
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @ParametersDelegate
+    private final OutputOptions output = new OutputOptions();
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<Transaction> transactions = client.transactions().list();
+            output.show(invocation.out(), () -> table(transactions), json -> json(json, transactions));
+        }
+        return ExitCode.OK;
+    }
+
+    private static Table table(List<Transaction> transactions) {
+        Table table = Table.of("TRANSACTIONAL ID", "PRODUCER", "STATE", "OPEN SINCE");
+        transactions.forEach(t -> table.row(
+                t.transactionalId(),
+                t.producerId(),
+                TransactionViews.state(t.state()),
+                TransactionViews.time(t.started())));
+        return table;
+    }
+
+    private static void json(JsonWriter json, List<Transaction> transactions) {
+        json.array();
+        transactions.forEach(t -> json.object()
+                .field("transactionalId", t.transactionalId())
+                .field("producer", t.producerId())
+                .field("state", TransactionViews.state(t.state()))
+                .field("started", t.started())
+                .endObject());
+        json.endArray();
+    }
+}
