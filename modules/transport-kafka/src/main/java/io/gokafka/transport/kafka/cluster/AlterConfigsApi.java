@@ -2,8 +2,8 @@ package io.gokafka.transport.kafka.cluster;
 
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import java.util.List;
@@ -17,26 +17,12 @@ import org.apache.kafka.common.message.AlterConfigsResponseData.AlterConfigsReso
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Replaces all settings of topics, groups and brokers; older clients know nothing else. */
-final class AlterConfigsApi implements Api<AlterConfigsRequestData> {
+final class AlterConfigsApi extends AbstractApi<AlterConfigsRequestData> {
     private final Requests requests;
 
     AlterConfigsApi(Requests requests) {
+        super(ApiKeys.ALTER_CONFIGS, 0, 2);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.ALTER_CONFIGS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override

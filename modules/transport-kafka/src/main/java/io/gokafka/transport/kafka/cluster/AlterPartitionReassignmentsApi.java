@@ -7,8 +7,8 @@ import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -24,26 +24,12 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.R
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Moves partitions to other brokers, or gives moves up. */
-final class AlterPartitionReassignmentsApi implements Api<AlterPartitionReassignmentsRequestData> {
+final class AlterPartitionReassignmentsApi extends AbstractApi<AlterPartitionReassignmentsRequestData> {
     private final Requests requests;
 
     AlterPartitionReassignmentsApi(Requests requests) {
+        super(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 0, 1);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.ALTER_PARTITION_REASSIGNMENTS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 1;
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.nio.file.InvalidPathException;
@@ -28,26 +28,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** A broker keeps its logs in one folder: they are there already, or cannot be moved. */
-final class AlterReplicaLogDirsApi implements Api<AlterReplicaLogDirsRequestData> {
+final class AlterReplicaLogDirsApi extends AbstractApi<AlterReplicaLogDirsRequestData> {
     private final Requests requests;
 
     AlterReplicaLogDirsApi(Requests requests) {
+        super(ApiKeys.ALTER_REPLICA_LOG_DIRS, 1, 2);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.ALTER_REPLICA_LOG_DIRS;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -23,26 +23,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Gives topics more partitions. */
-final class CreatePartitionsApi implements Api<CreatePartitionsRequestData> {
+final class CreatePartitionsApi extends AbstractApi<CreatePartitionsRequestData> {
     private final Requests requests;
 
     CreatePartitionsApi(Requests requests) {
+        super(ApiKeys.CREATE_PARTITIONS, 0, 3);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.CREATE_PARTITIONS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 3;
     }
 
     @Override

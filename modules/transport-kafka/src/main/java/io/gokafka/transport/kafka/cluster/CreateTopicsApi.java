@@ -7,8 +7,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -29,29 +29,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Creates topics, each by itself. */
-final class CreateTopicsApi implements Api<CreateTopicsRequestData> {
+final class CreateTopicsApi extends AbstractApi<CreateTopicsRequestData> {
     /** From there on the settings of new topics are told. */
     private static final short SETTINGS = 5;
 
     private final Requests requests;
 
     CreateTopicsApi(Requests requests) {
+        super(ApiKeys.CREATE_TOPICS, 2, 7);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.CREATE_TOPICS;
-    }
-
-    @Override
-    public short oldest() {
-        return 2;
-    }
-
-    @Override
-    public short newest() {
-        return 7;
     }
 
     @Override

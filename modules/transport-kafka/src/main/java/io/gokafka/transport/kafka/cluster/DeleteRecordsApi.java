@@ -3,8 +3,8 @@ package io.gokafka.transport.kafka.cluster;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.time.Duration;
@@ -22,28 +22,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Deletes the first records of partitions. */
-final class DeleteRecordsApi implements Api<DeleteRecordsRequestData> {
+final class DeleteRecordsApi extends AbstractApi<DeleteRecordsRequestData> {
     private static final long UNKNOWN = -1;
 
     private final Requests requests;
 
     DeleteRecordsApi(Requests requests) {
+        super(ApiKeys.DELETE_RECORDS, 0, 2);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DELETE_RECORDS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override

@@ -7,8 +7,8 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Deletes topics, by name or by id. */
-final class DeleteTopicsApi implements Api<DeleteTopicsRequestData> {
+final class DeleteTopicsApi extends AbstractApi<DeleteTopicsRequestData> {
     /** From there on topics are named by ids too. */
     private static final short TOPIC_IDS = 6;
 
@@ -35,23 +35,9 @@ final class DeleteTopicsApi implements Api<DeleteTopicsRequestData> {
     private final TopicDirectory topics;
 
     DeleteTopicsApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.DELETE_TOPICS, 1, TOPIC_IDS);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DELETE_TOPICS;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return TOPIC_IDS;
     }
 
     @Override

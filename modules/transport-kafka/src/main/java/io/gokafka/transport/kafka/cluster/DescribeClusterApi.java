@@ -3,8 +3,8 @@ package io.gokafka.transport.kafka.cluster;
 import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.AuthorizedOperations;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
@@ -20,29 +20,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The brokers of the cluster; or, for a link of another gokafka, the state that {@link OwnTags} names. */
-final class DescribeClusterApi implements Api<DescribeClusterRequestData> {
+final class DescribeClusterApi extends AbstractApi<DescribeClusterRequestData> {
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
 
     private final Requests requests;
 
     DescribeClusterApi(Requests requests) {
+        super(ApiKeys.DESCRIBE_CLUSTER, 0, 2);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_CLUSTER;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override

@@ -9,8 +9,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -28,26 +28,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The settings of topics, groups and brokers; those of brokers by our names, and by those of Kafka where it has one. */
-final class DescribeConfigsApi implements Api<DescribeConfigsRequestData> {
+final class DescribeConfigsApi extends AbstractApi<DescribeConfigsRequestData> {
     private final Requests requests;
 
     DescribeConfigsApi(Requests requests) {
+        super(ApiKeys.DESCRIBE_CONFIGS, 1, 4);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_CONFIGS;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return 4;
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.gokafka.transport.kafka.cluster;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
@@ -22,26 +22,12 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** What the logs of this broker take on its disk. It keeps them in one folder. */
-final class DescribeLogDirsApi implements Api<DescribeLogDirsRequestData> {
+final class DescribeLogDirsApi extends AbstractApi<DescribeLogDirsRequestData> {
     private final Requests requests;
 
     DescribeLogDirsApi(Requests requests) {
+        super(ApiKeys.DESCRIBE_LOG_DIRS, 1, 5);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_LOG_DIRS;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return 5;
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.gokafka.transport.kafka.cluster;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
@@ -19,26 +19,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Lists the producers that partitions remember, and where their open transactions begin. */
-final class DescribeProducersApi implements Api<DescribeProducersRequestData> {
+final class DescribeProducersApi extends AbstractApi<DescribeProducersRequestData> {
     private final Requests requests;
 
     DescribeProducersApi(Requests requests) {
+        super(ApiKeys.DESCRIBE_PRODUCERS, 0, 0);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_PRODUCERS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 0;
     }
 
     @Override

@@ -8,8 +8,8 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -32,7 +32,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Who keeps the cluster's metadata, and how far each of them is: the Raft group of the metadata, told as Kafka tells of its own. Ends of logs are
  * those that the leader knows of.
  */
-final class DescribeQuorumApi implements Api<DescribeQuorumRequestData> {
+final class DescribeQuorumApi extends AbstractApi<DescribeQuorumRequestData> {
     /** What Kafka calls the log of the metadata. */
     private static final String TOPIC = "__cluster_metadata";
 
@@ -45,22 +45,8 @@ final class DescribeQuorumApi implements Api<DescribeQuorumRequestData> {
     private final Requests requests;
 
     DescribeQuorumApi(Requests requests) {
+        super(ApiKeys.DESCRIBE_QUORUM, 0, 2);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_QUORUM;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.gokafka.transport.kafka.cluster;
 
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
@@ -15,26 +15,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Topics and their partitions, a page at a time (KIP-966). */
-final class DescribeTopicPartitionsApi implements Api<DescribeTopicPartitionsRequestData> {
+final class DescribeTopicPartitionsApi extends AbstractApi<DescribeTopicPartitionsRequestData> {
     private final Requests requests;
 
     DescribeTopicPartitionsApi(Requests requests) {
+        super(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, 0, 0);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_TOPIC_PARTITIONS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 0;
     }
 
     @Override

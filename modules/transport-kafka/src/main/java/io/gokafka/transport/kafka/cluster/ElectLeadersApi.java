@@ -7,8 +7,8 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.LinkedHashMap;
@@ -24,28 +24,14 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the preferred replicas of partitions their leaders, or the best that are left. */
-final class ElectLeadersApi implements Api<ElectLeadersRequestData> {
+final class ElectLeadersApi extends AbstractApi<ElectLeadersRequestData> {
     private static final byte PREFERRED = 0;
 
     private final Requests requests;
 
     ElectLeadersApi(Requests requests) {
+        super(ApiKeys.ELECT_LEADERS, 0, 2);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.ELECT_LEADERS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override

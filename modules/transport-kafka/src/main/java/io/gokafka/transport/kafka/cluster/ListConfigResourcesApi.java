@@ -3,8 +3,8 @@ package io.gokafka.transport.kafka.cluster;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Lists what can have settings, or has some: topics, brokers, and the groups that were given any. There are no metrics of clients. */
-final class ListConfigResourcesApi implements Api<ListConfigResourcesRequestData> {
+final class ListConfigResourcesApi extends AbstractApi<ListConfigResourcesRequestData> {
     private static final Set<Byte> ALL = Set.of(
             ConfigValues.TOPIC,
             ConfigValues.BROKER,
@@ -30,22 +30,8 @@ final class ListConfigResourcesApi implements Api<ListConfigResourcesRequestData
     private final Requests requests;
 
     ListConfigResourcesApi(Requests requests) {
+        super(ApiKeys.LIST_CONFIG_RESOURCES, 0, 1);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.LIST_CONFIG_RESOURCES;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 1;
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.gokafka.transport.kafka.cluster;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -23,26 +23,12 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.On
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Lists partitions that are being moved. */
-final class ListPartitionReassignmentsApi implements Api<ListPartitionReassignmentsRequestData> {
+final class ListPartitionReassignmentsApi extends AbstractApi<ListPartitionReassignmentsRequestData> {
     private final Requests requests;
 
     ListPartitionReassignmentsApi(Requests requests) {
+        super(ApiKeys.LIST_PARTITION_REASSIGNMENTS, 0, 0);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.LIST_PARTITION_REASSIGNMENTS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 0;
     }
 
     @Override

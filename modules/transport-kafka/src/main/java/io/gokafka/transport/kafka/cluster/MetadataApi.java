@@ -8,8 +8,8 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.CpuThreads;
 import io.gokafka.api.security.PortLimits;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.AuthorizedOperations;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
@@ -33,7 +33,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Brokers, topics and their partitions: what every client asks for first, and again whenever a leader moves. */
-final class MetadataApi implements Api<MetadataRequestData> {
+final class MetadataApi extends AbstractApi<MetadataRequestData> {
     /** Before, topics could not be asked for by their ids. */
     private static final short TOPIC_IDS = 12;
 
@@ -43,22 +43,8 @@ final class MetadataApi implements Api<MetadataRequestData> {
     private final Requests requests;
 
     MetadataApi(Requests requests) {
+        super(ApiKeys.METADATA, 0, 13);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.METADATA;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 13;
     }
 
     @Override

@@ -6,8 +6,8 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -22,26 +22,12 @@ import org.apache.kafka.common.protocol.Errors;
  * Takes a broker out of the cluster. Unlike Kafka, which leaves partitions without the broker's replicas, its replicas are placed on others
  * first. While that takes its time the error is a time-out, after which admin clients ask again.
  */
-final class UnregisterBrokerApi implements Api<UnregisterBrokerRequestData> {
+final class UnregisterBrokerApi extends AbstractApi<UnregisterBrokerRequestData> {
     private final Requests requests;
 
     UnregisterBrokerApi(Requests requests) {
+        super(ApiKeys.UNREGISTER_BROKER, 0, 0);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.UNREGISTER_BROKER;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 0;
     }
 
     @Override

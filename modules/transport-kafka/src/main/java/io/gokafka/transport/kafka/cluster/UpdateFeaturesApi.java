@@ -6,8 +6,8 @@ import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Raises {@code gokafka.level}. Kafka's own features follow that level, so a request can only name the versions that are in use. */
-final class UpdateFeaturesApi implements Api<UpdateFeaturesRequestData> {
+final class UpdateFeaturesApi extends AbstractApi<UpdateFeaturesRequestData> {
     /** Until then there was a result for each feature, too. */
     private static final short ONE_RESULT_SINCE = 2;
 
@@ -32,22 +32,8 @@ final class UpdateFeaturesApi implements Api<UpdateFeaturesRequestData> {
     private final Requests requests;
 
     UpdateFeaturesApi(Requests requests) {
+        super(ApiKeys.UPDATE_FEATURES, 0, 2);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.UPDATE_FEATURES;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override

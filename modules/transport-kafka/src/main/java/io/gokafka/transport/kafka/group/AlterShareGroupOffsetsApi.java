@@ -5,8 +5,8 @@ import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -23,28 +23,14 @@ import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterS
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Sets the start offsets of a share group without members. */
-final class AlterShareGroupOffsetsApi implements Api<AlterShareGroupOffsetsRequestData> {
+final class AlterShareGroupOffsetsApi extends AbstractApi<AlterShareGroupOffsetsRequestData> {
     private final Requests requests;
     private final TopicDirectory topics;
 
     AlterShareGroupOffsetsApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, 0, 0);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.ALTER_SHARE_GROUP_OFFSETS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 0;
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
-import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Describes groups whose coordinator assigns. */
-final class ConsumerGroupDescribeApi implements Api<ConsumerGroupDescribeRequestData> {
+final class ConsumerGroupDescribeApi extends AbstractApi<ConsumerGroupDescribeRequestData> {
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte CONSUMER_MEMBER = 1;
 
@@ -26,24 +26,10 @@ final class ConsumerGroupDescribeApi implements Api<ConsumerGroupDescribeRequest
     private final TopicDirectory topics;
 
     ConsumerGroupDescribeApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.CONSUMER_GROUP_DESCRIBE, 0, 1);
         this.descriptions =
                 new GroupDescriptions<>(requests, GroupType.CONSUMER, this::group, ConsumerGroupDescribeApi::failed);
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.CONSUMER_GROUP_DESCRIBE;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 1;
     }
 
     @Override

@@ -7,8 +7,8 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -25,31 +25,17 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Joins a group whose coordinator assigns, stays in it, leaves it (KIP-848). */
-final class ConsumerGroupHeartbeatApi implements Api<ConsumerGroupHeartbeatRequestData> {
+final class ConsumerGroupHeartbeatApi extends AbstractApi<ConsumerGroupHeartbeatRequestData> {
     private final Requests requests;
     private final TopicDirectory topics;
     private final Supplier<String> memberIds;
 
     /** With a source of unique names for members. */
     ConsumerGroupHeartbeatApi(Requests requests, TopicDirectory topics, Supplier<String> memberIds) {
+        super(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 0, 1);
         this.requests = requests;
         this.topics = topics;
         this.memberIds = memberIds;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.CONSUMER_GROUP_HEARTBEAT;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 1;
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.gokafka.transport.kafka.group;
 
 import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
@@ -15,26 +15,12 @@ import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupRe
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Forgets groups and their offsets. */
-final class DeleteGroupsApi implements Api<DeleteGroupsRequestData> {
+final class DeleteGroupsApi extends AbstractApi<DeleteGroupsRequestData> {
     private final Requests requests;
 
     DeleteGroupsApi(Requests requests) {
+        super(ApiKeys.DELETE_GROUPS, 0, 3);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DELETE_GROUPS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 3;
     }
 
     @Override

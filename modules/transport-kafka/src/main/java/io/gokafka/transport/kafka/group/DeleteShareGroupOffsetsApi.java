@@ -4,8 +4,8 @@ import io.gokafka.api.request.DeleteShareOffsets;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -20,28 +20,14 @@ import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData.Delet
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Deletes what a share group without members has stored of some topics. */
-final class DeleteShareGroupOffsetsApi implements Api<DeleteShareGroupOffsetsRequestData> {
+final class DeleteShareGroupOffsetsApi extends AbstractApi<DeleteShareGroupOffsetsRequestData> {
     private final Requests requests;
     private final TopicDirectory topics;
 
     DeleteShareGroupOffsetsApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, 0, 0);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DELETE_SHARE_GROUP_OFFSETS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 0;
     }
 
     @Override

@@ -5,8 +5,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.AuthorizedOperations;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -21,7 +21,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Describes classic groups. */
-final class DescribeGroupsApi implements Api<DescribeGroupsRequestData> {
+final class DescribeGroupsApi extends AbstractApi<DescribeGroupsRequestData> {
     /** From there on a group that is not there is an error (KIP-1043); before, it is a dead one. */
     private static final short NOT_FOUND = 6;
 
@@ -30,22 +30,8 @@ final class DescribeGroupsApi implements Api<DescribeGroupsRequestData> {
     private final Requests requests;
 
     DescribeGroupsApi(Requests requests) {
+        super(ApiKeys.DESCRIBE_GROUPS, 0, 6);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_GROUPS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 6;
     }
 
     @Override

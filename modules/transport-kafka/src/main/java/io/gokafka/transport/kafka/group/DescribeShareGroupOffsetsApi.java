@@ -6,8 +6,8 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -26,28 +26,14 @@ import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.Des
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Tells the start offsets and the lag of share groups. */
-final class DescribeShareGroupOffsetsApi implements Api<DescribeShareGroupOffsetsRequestData> {
+final class DescribeShareGroupOffsetsApi extends AbstractApi<DescribeShareGroupOffsetsRequestData> {
     private final Requests requests;
     private final TopicDirectory topics;
 
     DescribeShareGroupOffsetsApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 1;
     }
 
     @Override

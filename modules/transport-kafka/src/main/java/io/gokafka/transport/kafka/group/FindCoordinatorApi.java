@@ -5,8 +5,8 @@ import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.FindTransactionCoordinator;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The brokers that coordinate groups, and those that coordinate transactions. */
-final class FindCoordinatorApi implements Api<FindCoordinatorRequestData> {
+final class FindCoordinatorApi extends AbstractApi<FindCoordinatorRequestData> {
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
 
@@ -28,22 +28,8 @@ final class FindCoordinatorApi implements Api<FindCoordinatorRequestData> {
     private final Requests requests;
 
     FindCoordinatorApi(Requests requests) {
+        super(ApiKeys.FIND_COORDINATOR, 0, 6);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.FIND_COORDINATOR;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 6;
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.gokafka.transport.kafka.group;
 
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,26 +13,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** A sign of life of a member of a classic group. */
-final class HeartbeatApi implements Api<HeartbeatRequestData> {
+final class HeartbeatApi extends AbstractApi<HeartbeatRequestData> {
     private final Requests requests;
 
     HeartbeatApi(Requests requests) {
+        super(ApiKeys.HEARTBEAT, 0, 4);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.HEARTBEAT;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 4;
     }
 
     @Override

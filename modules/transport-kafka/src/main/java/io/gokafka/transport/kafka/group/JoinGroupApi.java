@@ -3,8 +3,8 @@ package io.gokafka.transport.kafka.group;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Joins a classic group. */
-final class JoinGroupApi implements Api<JoinGroupRequestData> {
+final class JoinGroupApi extends AbstractApi<JoinGroupRequestData> {
     /** Before, a member's session was also the time that others waited for it. */
     private static final short REBALANCE_TIMEOUT = 1;
 
@@ -33,22 +33,8 @@ final class JoinGroupApi implements Api<JoinGroupRequestData> {
     private final Requests requests;
 
     JoinGroupApi(Requests requests) {
+        super(ApiKeys.JOIN_GROUP, 0, 9);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.JOIN_GROUP;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 9;
     }
 
     @Override

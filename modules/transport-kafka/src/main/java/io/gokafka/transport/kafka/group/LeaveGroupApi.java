@@ -4,8 +4,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import java.util.List;
 import java.util.Optional;
@@ -19,29 +19,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Takes members out of a group. */
-final class LeaveGroupApi implements Api<LeaveGroupRequestData> {
+final class LeaveGroupApi extends AbstractApi<LeaveGroupRequestData> {
     /** From there on a request may name many members. */
     private static final short BATCHES = 3;
 
     private final Requests requests;
 
     LeaveGroupApi(Requests requests) {
+        super(ApiKeys.LEAVE_GROUP, 0, 5);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.LEAVE_GROUP;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 5;
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.gokafka.transport.kafka.group;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
@@ -19,26 +19,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Lists the groups that this broker coordinates. */
-final class ListGroupsApi implements Api<ListGroupsRequestData> {
+final class ListGroupsApi extends AbstractApi<ListGroupsRequestData> {
     private final Requests requests;
 
     ListGroupsApi(Requests requests) {
+        super(ApiKeys.LIST_GROUPS, 0, 5);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.LIST_GROUPS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 5;
     }
 
     @Override

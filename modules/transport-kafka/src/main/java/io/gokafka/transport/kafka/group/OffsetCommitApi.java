@@ -5,8 +5,8 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -26,7 +26,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Stores where a group goes on reading. A partition that does not exist is refused by itself, the rest is stored. How long offsets shall
  * be kept, which old clients say, is left to the broker, as in Kafka.
  */
-final class OffsetCommitApi implements Api<OffsetCommitRequestData> {
+final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
     /** From there on members of consumer groups (KIP-848) commit by it. */
     private static final short MEMBER_EPOCHS = 9;
 
@@ -37,23 +37,9 @@ final class OffsetCommitApi implements Api<OffsetCommitRequestData> {
     private final TopicDirectory topics;
 
     OffsetCommitApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.OFFSET_COMMIT, 2, TOPIC_IDS);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.OFFSET_COMMIT;
-    }
-
-    @Override
-    public short oldest() {
-        return 2;
-    }
-
-    @Override
-    public short newest() {
-        return TOPIC_IDS;
     }
 
     @Override

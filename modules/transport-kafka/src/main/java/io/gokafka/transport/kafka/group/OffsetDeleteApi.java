@@ -5,8 +5,8 @@ import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.Set;
@@ -21,28 +21,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Forgets where a group goes on reading some partitions. */
-final class OffsetDeleteApi implements Api<OffsetDeleteRequestData> {
+final class OffsetDeleteApi extends AbstractApi<OffsetDeleteRequestData> {
     private final Requests requests;
     private final TopicDirectory topics;
 
     OffsetDeleteApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.OFFSET_DELETE, 0, 0);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.OFFSET_DELETE;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 0;
     }
 
     @Override

@@ -6,8 +6,8 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Reads where groups go on reading. */
-final class OffsetFetchApi implements Api<OffsetFetchRequestData> {
+final class OffsetFetchApi extends AbstractApi<OffsetFetchRequestData> {
     /** From there on a request asks for many groups. */
     private static final short BATCHES = 8;
 
@@ -35,23 +35,9 @@ final class OffsetFetchApi implements Api<OffsetFetchRequestData> {
     private final TopicDirectory topics;
 
     OffsetFetchApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.OFFSET_FETCH, 1, TOPIC_IDS);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.OFFSET_FETCH;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return TOPIC_IDS;
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
-import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.concurrent.CompletableFuture;
@@ -18,29 +18,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Describes share groups. */
-final class ShareGroupDescribeApi implements Api<ShareGroupDescribeRequestData> {
+final class ShareGroupDescribeApi extends AbstractApi<ShareGroupDescribeRequestData> {
     private final GroupDescriptions<DescribedGroup> descriptions;
     private final TopicDirectory topics;
 
     ShareGroupDescribeApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.SHARE_GROUP_DESCRIBE, 1, 1);
         this.descriptions =
                 new GroupDescriptions<>(requests, GroupType.SHARE, this::group, ShareGroupDescribeApi::failed);
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.SHARE_GROUP_DESCRIBE;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return 1;
     }
 
     @Override

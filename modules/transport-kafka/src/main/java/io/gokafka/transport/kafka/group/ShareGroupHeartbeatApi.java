@@ -4,8 +4,8 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -19,28 +19,14 @@ import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.TopicPart
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Joins a share group, stays in it, or leaves it (KIP-932). */
-final class ShareGroupHeartbeatApi implements Api<ShareGroupHeartbeatRequestData> {
+final class ShareGroupHeartbeatApi extends AbstractApi<ShareGroupHeartbeatRequestData> {
     private final Requests requests;
     private final TopicDirectory topics;
 
     ShareGroupHeartbeatApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.SHARE_GROUP_HEARTBEAT, 1, 1);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.SHARE_GROUP_HEARTBEAT;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return 1;
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.gokafka.transport.kafka.group;
 
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,26 +15,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Gives the members of a classic group their assignments. */
-final class SyncGroupApi implements Api<SyncGroupRequestData> {
+final class SyncGroupApi extends AbstractApi<SyncGroupRequestData> {
     private final Requests requests;
 
     SyncGroupApi(Requests requests) {
+        super(ApiKeys.SYNC_GROUP, 0, 5);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.SYNC_GROUP;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 5;
     }
 
     @Override

@@ -5,8 +5,8 @@ import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Stores where a group goes on reading, if and when the producer's transaction takes effect. */
-final class TxnOffsetCommitApi implements Api<TxnOffsetCommitRequestData> {
+final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
     /** From there on the offsets join the transaction by this request (KIP-890). */
     private static final short JOINS = 5;
 
@@ -33,23 +33,9 @@ final class TxnOffsetCommitApi implements Api<TxnOffsetCommitRequestData> {
     private final TopicDirectory topics;
 
     TxnOffsetCommitApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.TXN_OFFSET_COMMIT, 0, TOPIC_IDS);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.TXN_OFFSET_COMMIT;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return TOPIC_IDS;
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.gokafka.transport.kafka.log;
 
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.Requests;
-import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.ArrayList;
@@ -17,26 +17,12 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetFo
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Tells a consumer where the records of a leader epoch end, so that it sees whether what it read was replaced (KIP-320). */
-final class EndOfTermApi implements Api<OffsetForLeaderEpochRequestData> {
+final class EndOfTermApi extends AbstractApi<OffsetForLeaderEpochRequestData> {
     private final Requests requests;
 
     EndOfTermApi(Requests requests) {
+        super(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.OFFSET_FOR_LEADER_EPOCH;
-    }
-
-    @Override
-    public short oldest() {
-        return 2;
-    }
-
-    @Override
-    public short newest() {
-        return 4;
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.gokafka.transport.kafka.log;
 
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
-import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +12,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Reads batches: a long poll over any number of partitions, with sessions that spare a client naming them each time. */
-final class FetchApi implements Api<FetchRequestData> {
+final class FetchApi extends AbstractApi<FetchRequestData> {
     private static final short REPLICA_STATE_SINCE = 15;
 
     private final Requests requests;
@@ -21,25 +21,11 @@ final class FetchApi implements Api<FetchRequestData> {
     private final int maxBytes;
 
     FetchApi(Requests requests, TopicDirectory topics, FetchSessions sessions, int maxBytes) {
+        super(ApiKeys.FETCH, 4, 18);
         this.requests = requests;
         this.topics = topics;
         this.sessions = sessions;
         this.maxBytes = maxBytes;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.FETCH;
-    }
-
-    @Override
-    public short oldest() {
-        return 4;
-    }
-
-    @Override
-    public short newest() {
-        return 18;
     }
 
     @Override

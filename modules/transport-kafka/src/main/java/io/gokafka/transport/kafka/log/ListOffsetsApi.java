@@ -3,7 +3,7 @@ package io.gokafka.transport.kafka.log;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Requests;
-import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.ArrayList;
@@ -21,28 +21,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Finds offsets: the first, the last, that of a time. All partitions of a request are looked up side by side. */
-final class ListOffsetsApi implements Api<ListOffsetsRequestData> {
+final class ListOffsetsApi extends AbstractApi<ListOffsetsRequestData> {
     private static final short EPOCH_SINCE = 4;
 
     private final Requests requests;
 
     ListOffsetsApi(Requests requests) {
+        super(ApiKeys.LIST_OFFSETS, 1, 11);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.LIST_OFFSETS;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return 11;
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
-import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -26,7 +26,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Appends batches: one a partition. They are handed to the broker in the order of the request, on the connection's thread, so that
  * a producer's batches get into the log in the order in which it sent them.
  */
-final class ProduceApi implements Api<ProduceRequestData> {
+final class ProduceApi extends AbstractApi<ProduceRequestData> {
     /** From then on topics are named by their ids (KIP-516). */
     private static final short IDS_SINCE = 13;
 
@@ -37,23 +37,9 @@ final class ProduceApi implements Api<ProduceRequestData> {
     private final TopicDirectory topics;
 
     ProduceApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.PRODUCE, 3, 13);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.PRODUCE;
-    }
-
-    @Override
-    public short oldest() {
-        return 3;
-    }
-
-    @Override
-    public short newest() {
-        return 13;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.request.Feature;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import java.util.Collection;
@@ -18,7 +19,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Tells a client which APIs there are, in which versions, and which features the cluster has. */
-final class ApiVersionsApi implements Api<ApiVersionsRequestData> {
+final class ApiVersionsApi extends AbstractApi<ApiVersionsRequestData> {
     /**
      * Kafka 4 does not serve Produce below version 3 either, but lists it from 0: librdkafka before 2.x takes compression for
      * unsupported otherwise (KAFKA-18659). A request of such a version closes the connection, there as here.
@@ -41,6 +42,8 @@ final class ApiVersionsApi implements Api<ApiVersionsRequestData> {
      * @param features what the broker knows and the cluster uses, as far as that can be told without waiting
      */
     ApiVersionsApi(Collection<Api<?>> others, Supplier<List<Feature>> features) {
+        // Not version 5, in which clients say which cluster and node they expect: that is not looked at.
+        super(ApiKeys.API_VERSIONS, 0, 4);
         this.features = features;
         versions = new ApiVersionCollection(others.size() + 1);
         others.forEach(api -> versions.add(range(api)));
@@ -52,22 +55,6 @@ final class ApiVersionsApi implements Api<ApiVersionsRequestData> {
                 .setApiKey(api.key().id)
                 .setMinVersion(api.key() == ApiKeys.PRODUCE ? LISTED_OLDEST_PRODUCE : api.oldest())
                 .setMaxVersion(api.newest());
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.API_VERSIONS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    /** Not 5, in which clients say which cluster and node they expect: that is not looked at. */
-    @Override
-    public short newest() {
-        return 4;
     }
 
     @Override

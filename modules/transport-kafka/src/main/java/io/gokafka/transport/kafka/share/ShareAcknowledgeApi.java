@@ -6,7 +6,7 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.ShareAcknowledge;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.transport.TopicDirectory;
-import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -26,28 +26,14 @@ import org.apache.kafka.common.message.ShareAcknowledgeResponseData.ShareAcknowl
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Acknowledges records of a share group, and closes share sessions. */
-final class ShareAcknowledgeApi implements Api<ShareAcknowledgeRequestData> {
+final class ShareAcknowledgeApi extends AbstractApi<ShareAcknowledgeRequestData> {
     private final Requests requests;
     private final TopicDirectory topics;
 
     ShareAcknowledgeApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.SHARE_ACKNOWLEDGE, 1, 2);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.SHARE_ACKNOWLEDGE;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.transport.TopicDirectory;
-import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -28,7 +28,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Acknowledges and acquires records of a share group. The session that a connection has opened is closed with the connection, which releases the
  * member's records at once.
  */
-final class ShareFetchApi implements Api<ShareFetchRequestData> {
+final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
     private static final List<ShareFetch.AcquireMode> MODES = List.of(ShareFetch.AcquireMode.values());
 
     /** Kafka's client repeats a refused fetch at once, so a refusal that would come again is held back for up to this time. */
@@ -42,24 +42,10 @@ final class ShareFetchApi implements Api<ShareFetchRequestData> {
     private final int maxBytes;
 
     ShareFetchApi(Requests requests, TopicDirectory topics, int maxBytes) {
+        super(ApiKeys.SHARE_FETCH, 1, 2);
         this.requests = requests;
         this.topics = topics;
         this.maxBytes = maxBytes;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.SHARE_FETCH;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import java.util.List;
 import java.util.Optional;
@@ -16,28 +16,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Has the offsets of a consumer group join a transaction, before a client of the first transaction protocol commits them. */
-final class AddOffsetsToTxnApi implements Api<AddOffsetsToTxnRequestData> {
+final class AddOffsetsToTxnApi extends AbstractApi<AddOffsetsToTxnRequestData> {
     private static final short FENCED_SINCE = 2;
 
     private final Requests requests;
 
     AddOffsetsToTxnApi(Requests requests) {
+        super(ApiKeys.ADD_OFFSETS_TO_TXN, 0, 4);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.ADD_OFFSETS_TO_TXN;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 4;
     }
 
     @Override

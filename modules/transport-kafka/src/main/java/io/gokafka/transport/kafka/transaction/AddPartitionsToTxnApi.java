@@ -6,8 +6,8 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.Collection;
@@ -28,7 +28,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Has partitions join a transaction, before a client of the first transaction protocol writes to them. */
-final class AddPartitionsToTxnApi implements Api<AddPartitionsToTxnRequestData> {
+final class AddPartitionsToTxnApi extends AbstractApi<AddPartitionsToTxnRequestData> {
     private static final short FENCED_SINCE = 2;
 
     /** From there on a request is of several transactions, and may only ask. Kafka's own brokers use it. */
@@ -39,22 +39,8 @@ final class AddPartitionsToTxnApi implements Api<AddPartitionsToTxnRequestData> 
     private final Requests requests;
 
     AddPartitionsToTxnApi(Requests requests) {
+        super(ApiKeys.ADD_PARTITIONS_TO_TXN, 0, 5);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.ADD_PARTITIONS_TO_TXN;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 5;
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
@@ -21,26 +21,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Tells what transactional producers are doing that this broker coordinates. */
-final class DescribeTransactionsApi implements Api<DescribeTransactionsRequestData> {
+final class DescribeTransactionsApi extends AbstractApi<DescribeTransactionsRequestData> {
     private final Requests requests;
 
     DescribeTransactionsApi(Requests requests) {
+        super(ApiKeys.DESCRIBE_TRANSACTIONS, 0, 0);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_TRANSACTIONS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 0;
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.EndTxnRequestData;
@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Commits or aborts a transaction. */
-final class EndTxnApi implements Api<EndTxnRequestData> {
+final class EndTxnApi extends AbstractApi<EndTxnRequestData> {
     private static final short FENCED_SINCE = 2;
 
     /** From there on a producer goes on with a new epoch, which the answer has (KIP-890). */
@@ -23,22 +23,8 @@ final class EndTxnApi implements Api<EndTxnRequestData> {
     private final Requests requests;
 
     EndTxnApi(Requests requests) {
+        super(ApiKeys.END_TXN, 0, 5);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.END_TXN;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 5;
     }
 
     @Override

@@ -5,8 +5,8 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Requests;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Gives producers their ids: to an idempotent one a new id, to a transactional one its own, with a higher epoch. */
-final class InitProducerIdApi implements Api<InitProducerIdRequestData> {
+final class InitProducerIdApi extends AbstractApi<InitProducerIdRequestData> {
     private static final long NO_ID = -1;
     private static final short NO_EPOCH = -1;
     private static final short FENCED_SINCE = 4;
@@ -27,22 +27,8 @@ final class InitProducerIdApi implements Api<InitProducerIdRequestData> {
     private final Requests requests;
 
     InitProducerIdApi(Requests requests) {
+        super(ApiKeys.INIT_PRODUCER_ID, 0, 5);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.INIT_PRODUCER_ID;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 5;
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.CpuThreads;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.List;
@@ -18,29 +18,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Lists the transactional producers that this broker coordinates. */
-final class ListTransactionsApi implements Api<ListTransactionsRequestData> {
+final class ListTransactionsApi extends AbstractApi<ListTransactionsRequestData> {
     private final Requests requests;
     private final LongSupplier clock;
 
     /** @param clock the time, in milliseconds since 1970 */
     ListTransactionsApi(Requests requests, LongSupplier clock) {
+        super(ApiKeys.LIST_TRANSACTIONS, 0, 2);
         this.requests = requests;
         this.clock = clock;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.LIST_TRANSACTIONS;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override

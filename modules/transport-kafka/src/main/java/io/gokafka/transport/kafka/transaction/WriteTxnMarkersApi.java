@@ -6,8 +6,8 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.WriteMarkers;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.ArrayList;
@@ -27,29 +27,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Ends transactions in partitions that this broker leads: operators abort with it what was left open. Brokers of gokafka do not use it. */
-final class WriteTxnMarkersApi implements Api<WriteTxnMarkersRequestData> {
+final class WriteTxnMarkersApi extends AbstractApi<WriteTxnMarkersRequestData> {
     /** Clients know no numbers of transactions. */
     private static final long ANY_NUMBER = 0;
 
     private final Requests requests;
 
     WriteTxnMarkersApi(Requests requests) {
+        super(ApiKeys.WRITE_TXN_MARKERS, 1, 2);
         this.requests = requests;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.WRITE_TXN_MARKERS;
-    }
-
-    @Override
-    public short oldest() {
-        return 1;
-    }
-
-    @Override
-    public short newest() {
-        return 2;
     }
 
     @Override
