@@ -68,7 +68,7 @@ final class CommandLine {
         int nameWords = spec.name().split(" ").length;
         Binder binder = new Binder(command, common);
         List<String> plain = binder.bind(
-                spec.name(), words.subList(nameWords, words.size()), () -> Commands.habits(spec, binder.flags()));
+                spec.name(), words.subList(nameWords, words.size()), () -> Commands.aliases(spec, binder.flags()));
         if (common.help()) {
             terminal.out().text(Help.of(spec));
             return ExitCode.OK;

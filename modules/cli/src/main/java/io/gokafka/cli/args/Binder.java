@@ -47,17 +47,17 @@ public final class Binder {
      * Sets the fields.
      *
      * @param command the command, for messages
-     * @param habits what else is taken for its flags; asked for only when there is a flag that it does not have
+     * @param aliases what else is taken for its flags; asked for only when there is a flag that it does not have
      * @return the plain arguments
      * @throws CliException when the words do not fit
      */
-    public List<String> bind(String command, List<String> words, Supplier<Habits> habits) {
+    public List<String> bind(String command, List<String> words, Supplier<FlagAliases> aliases) {
         boolean ofOurs = words.stream()
-                .allMatch(word -> !Words.isFlag(word) || Words.find(word, flags).isPresent());
-        Habits.Translation ours = (ofOurs ? Habits.NONE : habits.get()).translate(words, flags);
-        Words sorted = Words.sort(command, ours.words(), flags);
+                .allMatch(word -> !ParsedArguments.isFlag(word) || ParsedArguments.find(word, flags).isPresent());
+        FlagAliases.Translation ours = (ofOurs ? FlagAliases.NONE : aliases.get()).translate(words, flags);
+        ParsedArguments sorted = ParsedArguments.sort(command, ours.words(), flags);
         List<String> shielded = new ArrayList<>();
-        List<Words.Use> uses = sorted.flags();
+        List<ParsedArguments.Use> uses = sorted.flags();
         for (int i = 0; i < uses.size(); i++) {
             shielded.add(uses.get(i).flag().name());
             if (uses.get(i).flag().takesValue()) {
@@ -86,14 +86,14 @@ public final class Binder {
                 type == List.class);
     }
 
-    private record Unshield(List<Words.Use> uses) implements IStringConverterInstanceFactory {
+    private record Unshield(List<ParsedArguments.Use> uses) implements IStringConverterInstanceFactory {
         @Override
         public IStringConverter<?> getConverterInstance(Parameter parameter, Class<?> type, String option) {
             if (type == boolean.class) {
                 return Boolean::valueOf; // has no value, so JCommander makes one
             }
             return number -> {
-                Words.Use use = uses.get(Integer.parseInt(number));
+                ParsedArguments.Use use = uses.get(Integer.parseInt(number));
                 return Values.convert(use.flag(), use.value().orElse(""), type);
             };
         }

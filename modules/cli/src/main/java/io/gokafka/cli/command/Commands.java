@@ -1,7 +1,7 @@
 package io.gokafka.cli.command;
 
 import io.gokafka.cli.args.Flag;
-import io.gokafka.cli.args.Habits;
+import io.gokafka.cli.args.FlagAliases;
 import io.gokafka.cli.args.Suggestions;
 import io.gokafka.cli.command.brokers.BrokersAlterCommand;
 import io.gokafka.cli.command.brokers.BrokersBalanceCommand;
@@ -302,14 +302,14 @@ public final class Commands {
                 || (words.size() > 1
                         && find(words.getFirst() + " " + words.get(1)).isPresent());
         if (ours && words.size() > 1 && words.getFirst().equals("cluster")) {
-            var _ = CommandHabits.translate(words.subList(1, words.size())); // "cluster info" is told what to type
+            var _ = CommandAliases.translate(words.subList(1, words.size())); // "cluster info" is told what to type
         }
-        return ours ? words : CommandHabits.translate(words);
+        return ours ? words : CommandAliases.translate(words);
     }
 
     /** What else is taken for the flags of a command. */
-    public static Habits habits(CommandSpec spec, List<Flag> flags) {
-        return FlagHabits.of(spec, flags);
+    public static FlagAliases aliases(CommandSpec spec, List<Flag> flags) {
+        return FlagAliasTable.of(spec, flags);
     }
 
     /**

@@ -2,7 +2,7 @@ package io.gokafka.cli.command;
 
 import io.gokafka.cli.args.Binder;
 import io.gokafka.cli.args.Flag;
-import io.gokafka.cli.args.Habits;
+import io.gokafka.cli.args.FlagAliases;
 import io.gokafka.cli.command.shared.CommonOptions;
 import io.gokafka.cli.error.ExitCode;
 import java.util.Arrays;
@@ -52,9 +52,9 @@ public final class Help {
 
     private static List<Flag> flagsWithLetters(CommandSpec spec) {
         List<Flag> flags = flags(spec);
-        Habits habits = FlagHabits.of(spec, flags);
+        FlagAliases aliases = FlagAliasTable.of(spec, flags);
         return flags.stream()
-                .map(flag -> flag.withNames(habits.lettersOf(flag)))
+                .map(flag -> flag.withNames(aliases.lettersOf(flag)))
                 .toList();
     }
 

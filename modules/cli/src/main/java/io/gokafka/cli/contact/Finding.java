@@ -8,7 +8,7 @@ sealed interface Finding {
     record Broker(HostPort address, boolean needsTls) implements Finding {}
 
     /** Another port of a broker, which has named the broker's gRPC address. */
-    record Signpost(HostPort grpc) implements Finding {}
+    record Redirect(HostPort grpc) implements Finding {}
 
     /** The connection is refused, or the host is unknown or unreachable. */
     record Absent(String text) implements Finding {}

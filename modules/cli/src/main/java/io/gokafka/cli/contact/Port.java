@@ -148,7 +148,7 @@ final class Port {
 
     private Finding signpost(String grpc) {
         try {
-            return new Finding.Signpost(HostPort.parse(grpc));
+            return new Finding.Redirect(HostPort.parse(grpc));
         } catch (IllegalArgumentException e) {
             return new Finding.Stranger(address + " is no gRPC port, and names no valid address of one");
         }

@@ -28,10 +28,10 @@ final class Probe {
         this.ports = ports;
     }
 
-    /** Looks once. The result is never a {@link Finding.Signpost}. */
+    /** Looks once. The result is never a {@link Finding.Redirect}. */
     Finding look() {
         Finding finding = switch (at(address)) {
-            case Finding.Signpost(HostPort grpc) -> follow(grpc);
+            case Finding.Redirect(HostPort grpc) -> follow(grpc);
             case Finding.Closing closing -> orDefaultPort(closing);
             case Finding other -> other;
         };
@@ -53,7 +53,7 @@ final class Probe {
         String way = address + " names the gRPC port " + grpc + ", but ";
         return switch (found) {
             case Finding.Broker _ -> found;
-            case Finding.Signpost _ -> new Finding.Stranger(way + "that is no gRPC port either");
+            case Finding.Redirect _ -> new Finding.Stranger(way + "that is no gRPC port either");
             case Finding.Absent(String text) -> new Finding.Stranger(way + text);
             case Finding.Stranger(String text) -> new Finding.Stranger(way + text);
             case Finding.Silent(String text) -> new Finding.Silent(way + text);

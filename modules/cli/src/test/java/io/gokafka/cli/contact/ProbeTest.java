@@ -63,7 +63,7 @@ class ProbeTest {
     }
 
     private void signpost(String at, String to) {
-        ports.put(HostPort.parse(at), new Finding.Signpost(HostPort.parse(to)));
+        ports.put(HostPort.parse(at), new Finding.Redirect(HostPort.parse(to)));
     }
 
     private Finding broker(String at, boolean needsTls) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What people type who know other tools. */
 @Timeout(60)
-class HabitsTest {
+class AliasesTest {
     private final FakeCluster cluster = new FakeCluster().withTopic("t", 2);
 
     @ParameterizedTest
@@ -37,12 +37,12 @@ class HabitsTest {
             help topic                                          | help topics
             kafka-topics --help                                 | topics --help
             """)
-    void habitsDoWhatIsMeant(String habit, String ours) {
+    void aliasesDoWhatIsMeant(String alias, String ours) {
         shell().input("a\nb\nc\n").run("produce", "t", "0");
         shell().run("groups", "reset", "g", "--topic", "t", "--to", "1", "--partition", "0", "--create");
 
         Shell.Result expected = shell().run(ours.split(" "));
-        Shell.Result result = shell().run(habit.split(" "));
+        Shell.Result result = shell().run(alias.split(" "));
 
         assertEquals(0, expected.code(), expected.err());
         assertEquals(expected.out(), result.out(), result.err());
@@ -63,8 +63,8 @@ class HabitsTest {
             consume t --timeout-ms 1000        | leave it out
             topics --topic t                   | 'topics' needs one of create, list,
             """)
-    void whatWouldMeanSomethingElseIsToldWithWhatToType(String habit, String advice) {
-        Shell.Result result = Shell.alone().run(habit.split(" "));
+    void whatWouldMeanSomethingElseIsToldWithWhatToType(String alias, String advice) {
+        Shell.Result result = Shell.alone().run(alias.split(" "));
 
         assertTrue(result.err().contains(advice), result.err());
         assertEquals(2, result.code());
@@ -91,7 +91,7 @@ class HabitsTest {
     }
 
     @Test
-    void flagsOfOursAndTheirValuesAreNoHabits() {
+    void flagsOfOursAndTheirValuesAreNoAliases() {
         shell().run("produce", "t", "0", "--key", "-t", "v");
         shell().run("produce", "t", "0", "--", "-k");
 

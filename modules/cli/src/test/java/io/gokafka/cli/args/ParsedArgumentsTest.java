@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class WordsTest {
+class ParsedArgumentsTest {
     private static final Flag ADDR = new Flag(List.of("--grpc-addr"), "HOST:PORT", "", true, false);
     private static final Flag FOLLOW = new Flag(List.of("--follow"), "", "", false, false);
     private static final Flag HELP = new Flag(List.of("--help", "-h"), "", "", false, false);
@@ -16,11 +16,11 @@ class WordsTest {
         for (String spelling :
                 List.of("--grpc-addr", "-grpc_addr", "--grpc_addr", "-grpc-addr", "--GRPC-ADDR", "-grpc-addr")) {
             assertEquals(
-                    List.of(new Words.Use(ADDR, Optional.of("x"))),
+                    List.of(new ParsedArguments.Use(ADDR, Optional.of("x"))),
                     sort(spelling, "x").flags(),
                     spelling);
             assertEquals(
-                    List.of(new Words.Use(ADDR, Optional.of("a=b"))),
+                    List.of(new ParsedArguments.Use(ADDR, Optional.of("a=b"))),
                     sort(spelling + "=a=b").flags(),
                     spelling);
         }
@@ -33,7 +33,7 @@ class WordsTest {
 
     @Test
     void plainArgumentsAndFlagsMayBeMixed() {
-        Words words = sort("a", "--follow", "b", "--grpc-addr", "x", "c");
+        ParsedArguments words = sort("a", "--follow", "b", "--grpc-addr", "x", "c");
 
         assertEquals(List.of("a", "b", "c"), words.plain());
         assertEquals(2, words.flags().size());
@@ -67,7 +67,7 @@ class WordsTest {
         assertEquals(List.of(), Suggestions.near("xyz", names));
     }
 
-    private static Words sort(String... words) {
-        return Words.sort("test", List.of(words), List.of(ADDR, FOLLOW, HELP));
+    private static ParsedArguments sort(String... words) {
+        return ParsedArguments.sort("test", List.of(words), List.of(ADDR, FOLLOW, HELP));
     }
 }

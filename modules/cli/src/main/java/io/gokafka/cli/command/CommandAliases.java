@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * Other ways to name a command, as {@code topic ls}, {@code create topic x} or {@code kafka-topics.sh --list}. Where another tool's
  * command would do something else here, people are told what to type.
  */
-final class CommandHabits {
+final class CommandAliases {
     private static final Map<String, String> FIRST_WORDS = table("""
             topics: topic kafka-topics
             groups: group consumer-groups consumer-group kafka-consumer-groups kafka-groups
@@ -66,7 +66,7 @@ final class CommandHabits {
     /** Flags without a value that may stand before a command. */
     private static final Set<String> SWITCHES = Set.of("--debug", "--json", "-J");
 
-    private CommandHabits() {}
+    private CommandAliases() {}
 
     /**
      * The words of a command line with the command in our terms; as they are when it is one of ours, or none that is known.

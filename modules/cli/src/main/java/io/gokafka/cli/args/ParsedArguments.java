@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param flags the flags by their usual name, in order
  * @param plain the plain arguments, byte for byte as they were given
  */
-public record Words(List<Use> flags, List<String> plain) {
-    public Words {
+public record ParsedArguments(List<Use> flags, List<String> plain) {
+    public ParsedArguments {
         flags = List.copyOf(flags);
         plain = List.copyOf(plain);
     }
@@ -35,7 +35,7 @@ public record Words(List<Use> flags, List<String> plain) {
      * @param command the command that the words belong to, for messages
      * @throws CliException for an unknown flag, or one without its value
      */
-    public static Words sort(String command, List<String> words, List<Flag> known) {
+    public static ParsedArguments sort(String command, List<String> words, List<Flag> known) {
         List<Use> flags = new ArrayList<>();
         List<String> plain = new ArrayList<>();
         for (int i = 0; i < words.size(); i++) {
@@ -67,7 +67,7 @@ public record Words(List<Use> flags, List<String> plain) {
                 .ifPresent(flag -> {
                     throw CliException.usage(flag.name() + " is given more than once; leave out all but one");
                 });
-        return new Words(flags, plain);
+        return new ParsedArguments(flags, plain);
     }
 
     /** The long spelling of a word, whatever its dashes: {@code -grpc_addr=x} is {@code --grpc-addr}. */

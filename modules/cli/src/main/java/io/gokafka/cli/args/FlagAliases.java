@@ -10,14 +10,14 @@ import java.util.Optional;
  * Puts a command's own flags in the place of those that people know from other tools. The command's flags go first, so that none of
  * them changes its meaning.
  */
-public final class Habits {
+public final class FlagAliases {
     /** For a command without any. */
-    public static final Habits NONE = new Habits(Map.of());
+    public static final FlagAliases NONE = new FlagAliases(Map.of());
 
-    private final Map<String, Habit> table;
+    private final Map<String, FlagAlias> table;
 
-    /** Habits by how they are written, as {@code -t}. */
-    public Habits(Map<String, Habit> table) {
+    /** Aliases by how they are written, as {@code -t}. */
+    public FlagAliases(Map<String, FlagAlias> table) {
         this.table = Map.copyOf(table);
     }
 
@@ -25,7 +25,7 @@ public final class Habits {
     public List<String> lettersOf(Flag flag) {
         return table.entrySet().stream()
                 .filter(entry ->
-                        entry.getKey().length() == 2 && entry.getValue().equals(new Habit.Same(flag.name())))
+                        entry.getKey().length() == 2 && entry.getValue().equals(new FlagAlias.Same(flag.name())))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
@@ -45,13 +45,13 @@ public final class Habits {
         return new Translation(translator.arguments, translator.ours);
     }
 
-    private Optional<Habit> find(String word) {
-        if (!Words.isFlag(word)) {
+    private Optional<FlagAlias> find(String word) {
+        if (!ParsedArguments.isFlag(word)) {
             return Optional.empty();
         }
         String name = isGlued(word) ? word.substring(0, 2) : word.split("=", 2)[0];
-        Habit exact = table.get(name);
-        return Optional.ofNullable(exact == null && name.length() > 2 ? table.get(Words.normalised(word)) : exact);
+        FlagAlias exact = table.get(name);
+        return Optional.ofNullable(exact == null && name.length() > 2 ? table.get(ParsedArguments.normalised(word)) : exact);
     }
 
     /** As {@code -n5}; but {@code -test} is a slip, and no topic. */
@@ -79,10 +79,10 @@ public final class Habits {
                     ours.addAll(words.subList(next - 1, words.size()));
                     return;
                 }
-                Optional<Flag> flag = Words.isFlag(word) ? Words.find(word, known) : Optional.empty();
-                Optional<Habit> habit = flag.isPresent() ? Optional.empty() : find(word);
-                if (habit.isPresent()) {
-                    replace(word, habit.get());
+                Optional<Flag> flag = ParsedArguments.isFlag(word) ? ParsedArguments.find(word, known) : Optional.empty();
+                Optional<FlagAlias> alias = flag.isPresent() ? Optional.empty() : find(word);
+                if (alias.isPresent()) {
+                    replace(word, alias.get());
                 } else {
                     ours.add(word);
                     copyValue(flag, word.indexOf('=') >= 0);
@@ -90,20 +90,20 @@ public final class Habits {
             }
         }
 
-        private void replace(String word, Habit habit) {
+        private void replace(String word, FlagAlias alias) {
             int equals = word.indexOf('=');
             Optional<String> attached = isGlued(word)
                     ? Optional.of(word.substring(2))
                     : equals < 0 ? Optional.empty() : Optional.of(word.substring(equals + 1));
-            switch (habit) {
-                case Habit.Same(String flag) -> {
+            switch (alias) {
+                case FlagAlias.Same(String flag) -> {
                     ours.add(flag + attached.map(value -> "=" + value).orElse(""));
-                    copyValue(Words.find(flag, known), attached.isPresent());
+                    copyValue(ParsedArguments.find(flag, known), attached.isPresent());
                 }
-                case Habit.Pair(String flag, String value) -> ours.add(flag + "=" + value);
-                case Habit.Argument() -> arguments.add(attached.orElseGet(() -> following(word)));
-                case Habit.Nothing() -> {}
-                case Habit.Other(String advice) ->
+                case FlagAlias.Pair(String flag, String value) -> ours.add(flag + "=" + value);
+                case FlagAlias.Argument() -> arguments.add(attached.orElseGet(() -> following(word)));
+                case FlagAlias.Nothing() -> {}
+                case FlagAlias.Other(String advice) ->
                     throw CliException.usage(word.split("=", 2)[0] + " is not taken here: " + advice);
             }
         }

@@ -1,15 +1,15 @@
 package io.gokafka.cli.command;
 
 import io.gokafka.cli.args.Flag;
-import io.gokafka.cli.args.Habit;
-import io.gokafka.cli.args.Habits;
+import io.gokafka.cli.args.FlagAlias;
+import io.gokafka.cli.args.FlagAliases;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** What people who know kafka-topics, kafka-console-producer, kcat or rpk type, and what it is here. */
-final class FlagHabits {
+final class FlagAliasTable {
     private static final String RECORDS = "produce consume";
     private static final String ABOUT_A_TOPIC = "topics";
     private static final String ABOUT_A_GROUP = "groups";
@@ -19,9 +19,9 @@ final class FlagHabits {
      *
      * @param commands commands, or first words of some; empty: all
      * @param names how it is written
-     * @param habit what it stands for
+     * @param alias what it stands for
      */
-    private record Row(String commands, String names, Habit habit) {
+    private record Row(String commands, String names, FlagAlias alias) {
         boolean isFor(String command) {
             return commands.isEmpty()
                     || Arrays.stream(commands.split(" "))
@@ -60,59 +60,59 @@ final class FlagHabits {
             pair("consume", "--from-beginning", "--from", "beginning"),
             same("consume", "--isolation-level", "--isolation"),
             pair("consume", "--read-committed", "--isolation", "read_committed"),
-            new Row("consume", "-e -q -u", new Habit.Nothing()),
+            new Row("consume", "-e -q -u", new FlagAlias.Nothing()),
             other("consume", "-K --property --formatter-property", "write --format '%k:%v' for keys and values"),
             other("consume", "--timeout-ms", "leave it out, as it ends at the last record that there was at the start"),
-            new Row(ABOUT_A_TOPIC, "-t --topic --name", new Habit.Argument()),
+            new Row(ABOUT_A_TOPIC, "-t --topic --name", new FlagAlias.Argument()),
             same("topics/create", "-p", "--partitions"),
             same("topics/create topics/alter", "-r", "--replication-factor"),
             same("topics/create topics/alter", "-c --set", "--config"),
             same("topics/alter", "-p", "--partitions"),
             same("topics/alter", "--add-config", "--config"),
             same("topics/delete-records", "-o --offset", "--before-offset"),
-            new Row(ABOUT_A_GROUP, "-g --group --name", new Habit.Argument()),
+            new Row(ABOUT_A_GROUP, "-g --group --name", new FlagAlias.Argument()),
             same("groups/reset groups/delete-offsets", "-t", "--topic"),
             pair("groups/reset", "--to-earliest", "--to", "beginning"),
             pair("groups/reset", "--to-latest", "--to", "end"),
             same("groups/reset", "--to-offset --to-datetime", "--to"),
-            new Row("groups/reset", "--execute", new Habit.Nothing()),
-            new Row("transactions/describe", "--transactional-id --name", new Habit.Argument()),
+            new Row("groups/reset", "--execute", new FlagAlias.Nothing()),
+            new Row("transactions/describe", "--transactional-id --name", new FlagAlias.Argument()),
             same("transactions/abort", "-t", "--topic"),
             same("transactions/abort", "-p", "--partition"),
-            new Row("brokers", "--id --broker --broker-id", new Habit.Argument()));
+            new Row("brokers", "--id --broker --broker-id", new FlagAlias.Argument()));
 
-    private FlagHabits() {}
+    private FlagAliasTable() {}
 
     /** Those of a command, but for names of flags that it does not have. */
-    static Habits of(CommandSpec spec, List<Flag> flags) {
+    static FlagAliases of(CommandSpec spec, List<Flag> flags) {
         List<String> known = flags.stream().map(Flag::name).toList();
-        Map<String, Habit> habits = new HashMap<>();
+        Map<String, FlagAlias> aliases = new HashMap<>();
         for (Row row : TABLE) {
-            if (row.isFor(spec.name()) && fits(row.habit(), spec, known)) {
-                Arrays.stream(row.names().split(" ")).forEach(name -> habits.put(name, row.habit()));
+            if (row.isFor(spec.name()) && fits(row.alias(), spec, known)) {
+                Arrays.stream(row.names().split(" ")).forEach(name -> aliases.put(name, row.alias()));
             }
         }
-        return new Habits(habits);
+        return new FlagAliases(aliases);
     }
 
-    private static boolean fits(Habit habit, CommandSpec spec, List<String> known) {
-        return switch (habit) {
-            case Habit.Same(String flag) -> known.contains(flag);
-            case Habit.Pair(String flag, String _) -> known.contains(flag);
-            case Habit.Argument() -> !spec.arguments().isEmpty();
-            case Habit.Nothing(), Habit.Other(String _) -> true;
+    private static boolean fits(FlagAlias alias, CommandSpec spec, List<String> known) {
+        return switch (alias) {
+            case FlagAlias.Same(String flag) -> known.contains(flag);
+            case FlagAlias.Pair(String flag, String _) -> known.contains(flag);
+            case FlagAlias.Argument() -> !spec.arguments().isEmpty();
+            case FlagAlias.Nothing(), FlagAlias.Other(String _) -> true;
         };
     }
 
     private static Row same(String commands, String names, String flag) {
-        return new Row(commands, names, new Habit.Same(flag));
+        return new Row(commands, names, new FlagAlias.Same(flag));
     }
 
     private static Row pair(String commands, String names, String flag, String value) {
-        return new Row(commands, names, new Habit.Pair(flag, value));
+        return new Row(commands, names, new FlagAlias.Pair(flag, value));
     }
 
     private static Row other(String commands, String names, String advice) {
-        return new Row(commands, names, new Habit.Other(advice));
+        return new Row(commands, names, new FlagAlias.Other(advice));
     }
 }
