@@ -49,6 +49,13 @@ public final class Plain {
         return argument;
     }
 
+    /** Takes the next argument, which must be there and must be the last. */
+    public String last(String name) {
+        String argument = required(name);
+        end();
+        return argument;
+    }
+
     /** There must be no more. */
     public void end() {
         String extra = rest.peekFirst();

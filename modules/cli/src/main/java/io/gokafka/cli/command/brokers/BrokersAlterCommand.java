@@ -7,10 +7,8 @@ import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.AlterTopicConfig.Operation;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.cli.command.shared.BrokerIds;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.SettingOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -19,18 +17,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Changes settings of all running brokers, or of one. */
-public final class BrokersAlterCommand implements Command {
+public final class BrokersAlterCommand extends ClientCommand {
     @ParametersDelegate
     private final SettingOptions settings = new SettingOptions();
 
     @Parameter(names = "--dry-run", order = 3, description = "Only check the changes")
     private boolean dryRun;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

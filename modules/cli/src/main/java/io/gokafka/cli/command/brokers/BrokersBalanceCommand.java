@@ -1,13 +1,10 @@
 package io.gokafka.cli.command.brokers;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.Metadata;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.Balance;
@@ -19,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows, starts or pauses balance and repair, and pins partitions. */
-public final class BrokersBalanceCommand implements Command {
+public final class BrokersBalanceCommand extends ClientCommand {
     private static final Duration LOOK = Duration.ofMillis(500);
     private static final Duration LEADERS_FOLLOW = Duration.ofSeconds(15);
     private static final Duration REPORT = Duration.ofSeconds(5);
@@ -44,12 +41,6 @@ public final class BrokersBalanceCommand implements Command {
 
     @Parameter(names = "--wait", order = 7, description = "Show the progress until balance is at rest")
     private boolean waits;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) throws InterruptedException {

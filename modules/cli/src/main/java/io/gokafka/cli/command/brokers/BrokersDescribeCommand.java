@@ -1,14 +1,11 @@
 package io.gokafka.cli.command.brokers;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.cli.command.shared.BrokerIds;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.JsonWriter;
@@ -17,13 +14,7 @@ import io.gokafka.client.GokafkaClient;
 import java.util.stream.Collectors;
 
 /** Has a broker describe itself. */
-public final class BrokersDescribeCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class BrokersDescribeCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         BrokerId id = BrokerIds.id(invocation);

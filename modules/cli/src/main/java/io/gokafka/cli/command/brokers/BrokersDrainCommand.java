@@ -1,15 +1,12 @@
 package io.gokafka.cli.command.brokers;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.BrokerIds;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
@@ -19,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Drains a broker and waits until it has handed over its leadership, or ends the drain. */
-public final class BrokersDrainCommand implements Command {
+public final class BrokersDrainCommand extends ClientCommand {
     private static final Duration LOOK = Duration.ofMillis(250);
 
     /** The command gives up when no leader has moved for so long. */
@@ -27,12 +24,6 @@ public final class BrokersDrainCommand implements Command {
 
     @Parameter(names = "--cancel", order = 1, description = "End the drain: leadership returns to the broker")
     private boolean cancel;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     /**
      * What a broker leads.

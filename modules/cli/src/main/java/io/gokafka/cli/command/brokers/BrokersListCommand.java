@@ -1,13 +1,10 @@
 package io.gokafka.cli.command.brokers;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.Metadata;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -18,15 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the brokers. */
-public final class BrokersListCommand implements Command {
+public final class BrokersListCommand extends ClientCommand {
     /** One that hangs must not hold up the list. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

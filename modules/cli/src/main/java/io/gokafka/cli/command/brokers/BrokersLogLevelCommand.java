@@ -1,13 +1,10 @@
 package io.gokafka.cli.command.brokers;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.cli.command.shared.BrokerIds;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
@@ -15,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** {@code brokers log-level}. */
-public final class BrokersLogLevelCommand implements Command {
+public final class BrokersLogLevelCommand extends ClientCommand {
     @Parameter(
             names = "--logger",
             order = 1,
@@ -23,12 +20,6 @@ public final class BrokersLogLevelCommand implements Command {
             description =
                     "The package or class, as io.gokafka.raft (default: root). LEVEL is error, warn, info, debug, trace or default")
     private String logger = "root";
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

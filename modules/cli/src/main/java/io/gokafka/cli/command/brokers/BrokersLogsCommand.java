@@ -1,13 +1,10 @@
 package io.gokafka.cli.command.brokers;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.cli.command.shared.BrokerIds;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -16,13 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Shows what the logs of a broker take on its disk. */
-public final class BrokersLogsCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class BrokersLogsCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         BrokerId id = BrokerIds.id(invocation);

@@ -1,12 +1,9 @@
 package io.gokafka.cli.command.brokers;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.RaiseFeatureLevel;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
@@ -14,15 +11,9 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** {@code brokers raise-level}: ends the time in which an upgrade can be rolled back. */
-public final class BrokersRaiseLevelCommand implements Command {
+public final class BrokersRaiseLevelCommand extends ClientCommand {
     @Parameter(names = "--dry-run", order = 1, description = "Only check that every broker knows the level")
     private boolean dryRun;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

@@ -1,14 +1,11 @@
 package io.gokafka.cli.command.brokers;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.cli.command.shared.BrokerIds;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.MajorityHint;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.topics.MoveProgress;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
@@ -16,18 +13,12 @@ import io.gokafka.client.OperationTimeoutException;
 import java.time.Duration;
 
 /** Takes a broker out of the cluster, or gives that up. */
-public final class BrokersRemoveCommand implements Command {
+public final class BrokersRemoveCommand extends ClientCommand {
     /** Its replicas are copied to other brokers first. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @Parameter(names = "--cancel", order = 1, description = "Cancel an unfinished removal: the broker stays")
     private boolean cancel;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

@@ -1,13 +1,10 @@
 package io.gokafka.cli.command.brokers;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.cli.command.shared.BrokerIds;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.SettingViews;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
@@ -15,13 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Shows the settings that can change while brokers run. */
-public final class BrokersSettingsCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class BrokersSettingsCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         Optional<BrokerId> broker = BrokerIds.optionalId(invocation);

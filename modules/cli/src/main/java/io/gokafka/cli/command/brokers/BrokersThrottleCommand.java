@@ -1,16 +1,13 @@
 package io.gokafka.cli.command.brokers;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.cli.command.shared.BrokerIds;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -23,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code brokers throttle}: shows or changes how fast brokers copy partitions to new replicas. */
-public final class BrokersThrottleCommand implements Command {
+public final class BrokersThrottleCommand extends ClientCommand {
     private static final long USUAL_RATE = 32 << 20;
 
     @Parameter(
@@ -39,12 +36,6 @@ public final class BrokersThrottleCommand implements Command {
 
     @Parameter(names = "--receive", order = 3, placeholder = "RATE", description = "Only the rate for receiving")
     private @Nullable String receive;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

@@ -1,12 +1,9 @@
 package io.gokafka.cli.command.brokers;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.DescribeStatus;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.Terminal;
@@ -15,18 +12,12 @@ import io.gokafka.client.OperationTimeoutException;
 import java.time.Duration;
 
 /** {@code status}: what the console's overview shows. */
-public final class StatusCommand implements Command {
+public final class StatusCommand extends ClientCommand {
     private static final Duration EVERY = Duration.ofSeconds(2);
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
     @Parameter(names = "--watch", order = 1, description = "Refresh every two seconds, until Ctrl-C")
     private boolean watch;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) throws InterruptedException {

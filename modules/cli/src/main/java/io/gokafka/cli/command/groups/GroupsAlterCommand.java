@@ -2,33 +2,24 @@ package io.gokafka.cli.command.groups;
 
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.AlterTopicConfig.Change;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.SettingOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
 /** Changes settings of a group, which need not exist yet. */
-public final class GroupsAlterCommand implements Command {
+public final class GroupsAlterCommand extends ClientCommand {
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final String USUAL_PREFIX = "dlq.";
 
     @ParametersDelegate
     private final SettingOptions settings = new SettingOptions();
 
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
     @Override
     public ExitCode run(Invocation invocation) {
-        String name = invocation.plain().required("NAME");
-        invocation.plain().end();
+        String name = invocation.plain().last("NAME");
         List<Change> changes = settings.changes();
         try (GokafkaClient client = connection.connect(invocation)) {
             client.groups().alterSettings(name, changes);

@@ -1,25 +1,15 @@
 package io.gokafka.cli.command.groups;
 
-import com.beust.jcommander.ParametersDelegate;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 
 /** Deletes a group. */
-public final class GroupsDeleteCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class GroupsDeleteCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
-        String name = invocation.plain().required("NAME");
-        invocation.plain().end();
+        String name = invocation.plain().last("NAME");
         try (GokafkaClient client = connection.connect(invocation)) {
             client.groups().delete(name);
         }

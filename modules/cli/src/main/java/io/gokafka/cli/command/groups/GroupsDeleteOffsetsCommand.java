@@ -1,14 +1,11 @@
 package io.gokafka.cli.command.groups;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Failure;
 import io.gokafka.cli.args.Values;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -20,7 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Forgets where a group goes on reading a topic. */
-public final class GroupsDeleteOffsetsCommand implements Command {
+public final class GroupsDeleteOffsetsCommand extends ClientCommand {
     @Parameter(names = "--topic", order = 1, placeholder = "NAME", description = "The topic (required)")
     private @Nullable String topic;
 
@@ -31,16 +28,9 @@ public final class GroupsDeleteOffsetsCommand implements Command {
             description = "Only this partition (default: all of the topic's)")
     private @Nullable Integer partition;
 
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
     @Override
     public ExitCode run(Invocation invocation) {
-        String group = invocation.plain().required("NAME");
-        invocation.plain().end();
+        String group = invocation.plain().last("NAME");
         if (topic == null) {
             throw CliException.usage("--topic is missing; write gokafka groups delete-offsets NAME --topic TOPIC");
         }

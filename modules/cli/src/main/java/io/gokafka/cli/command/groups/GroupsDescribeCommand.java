@@ -1,16 +1,13 @@
 package io.gokafka.cli.command.groups;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
@@ -24,17 +21,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Describes a group: each partition that it has committed or reads, and how far it is. */
-public final class GroupsDescribeCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class GroupsDescribeCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
-        String name = invocation.plain().required("NAME");
-        invocation.plain().end();
+        String name = invocation.plain().last("NAME");
         try (GokafkaClient client = connection.connect(invocation)) {
             DescribeGroup.Result group = ClassicMembers.readable(client.groups().describe(name));
             if (group.type() == GroupType.SHARE) {

@@ -1,11 +1,8 @@
 package io.gokafka.cli.command.groups;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -20,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the dead letters of a share group back. */
-public final class GroupsRedriveCommand implements Command {
+public final class GroupsRedriveCommand extends ClientCommand {
     @Parameter(
             names = "--to",
             order = 1,
@@ -44,16 +41,9 @@ public final class GroupsRedriveCommand implements Command {
     @Parameter(names = "--dry-run", order = 4, description = "Only count what would be sent")
     private boolean dryRun;
 
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
     @Override
     public ExitCode run(Invocation invocation) {
-        String group = invocation.plain().required("NAME");
-        invocation.plain().end();
+        String group = invocation.plain().last("NAME");
         if (group.isEmpty()) {
             throw CliException.usage("NAME is empty; give the share group's name");
         }

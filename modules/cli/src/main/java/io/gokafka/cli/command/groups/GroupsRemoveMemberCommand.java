@@ -1,12 +1,9 @@
 package io.gokafka.cli.command.groups;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.LeaveGroup;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
@@ -14,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Takes a member out of a group. */
-public final class GroupsRemoveMemberCommand implements Command {
+public final class GroupsRemoveMemberCommand extends ClientCommand {
     @Parameter(names = "--member", order = 1, placeholder = "ID", description = "The member, by its id")
     private @Nullable String member;
 
@@ -28,16 +25,9 @@ public final class GroupsRemoveMemberCommand implements Command {
     @Parameter(names = "--reason", order = 3, placeholder = "TEXT", description = "Why, for the broker's log")
     private String reason = "removed by gokafka groups remove-member";
 
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
     @Override
     public ExitCode run(Invocation invocation) {
-        String group = invocation.plain().required("NAME");
-        invocation.plain().end();
+        String group = invocation.plain().last("NAME");
         String id = member == null ? "" : member;
         String name = instance == null ? "" : instance;
         if (id.isEmpty() == name.isEmpty()) {

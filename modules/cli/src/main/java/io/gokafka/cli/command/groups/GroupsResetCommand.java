@@ -1,7 +1,6 @@
 package io.gokafka.cli.command.groups;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
@@ -10,10 +9,8 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.args.Values;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -29,7 +26,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Changes where a group goes on reading a topic. */
-public final class GroupsResetCommand implements Command {
+public final class GroupsResetCommand extends ClientCommand {
     @Parameter(names = "--topic", order = 1, placeholder = "NAME", description = "The topic (required)")
     private @Nullable String topic;
 
@@ -59,16 +56,9 @@ public final class GroupsResetCommand implements Command {
     @Parameter(names = "--share", order = 6, description = "With --create: make a share group, not a consumer group")
     private boolean share;
 
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
     @Override
     public ExitCode run(Invocation invocation) {
-        String group = invocation.plain().required("NAME");
-        invocation.plain().end();
+        String group = invocation.plain().last("NAME");
         String topicName = TargetOptions.checkedTopic(required("--topic", topic));
         StartPosition position = position(required("--to", to));
         if (partition != null) {

@@ -1,13 +1,10 @@
 package io.gokafka.cli.command.queues;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.record.DeadLetter;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -20,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a queue: a topic, a dead-letter topic, and a share group with its settings. A repetition changes only what its flags name. */
-public final class QueuesCreateCommand implements Command {
+public final class QueuesCreateCommand extends ClientCommand {
     @Parameter(
             names = "--topic",
             order = 1,
@@ -64,16 +61,9 @@ public final class QueuesCreateCommand implements Command {
             description = "The topic for dead jobs; created if it is missing (default dlq.NAME)")
     private @Nullable String deadLetterTopic;
 
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
     @Override
     public ExitCode run(Invocation invocation) {
-        String name = invocation.plain().required("NAME");
-        invocation.plain().end();
+        String name = invocation.plain().last("NAME");
         if (name.isEmpty()) {
             throw CliException.usage("NAME is empty; give the queue's name");
         }

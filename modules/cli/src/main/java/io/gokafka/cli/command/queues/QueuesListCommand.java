@@ -1,28 +1,19 @@
 package io.gokafka.cli.command.queues;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.groups.QueueViews;
 import io.gokafka.cli.command.groups.ShareGroups;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 import java.util.Optional;
 
 /** Lists the share groups with their figures. */
-public final class QueuesListCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class QueuesListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();

@@ -4,10 +4,8 @@ import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.Isolation;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -28,7 +26,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads records: of a partition, of all partitions of a topic, or as a member of a group. */
-public final class ConsumeCommand implements Command {
+public final class ConsumeCommand extends ClientCommand {
     /** Large polls, as each costs a look at the positions; bytes are what bounds them. */
     private static final int POLL_RECORDS = 10_000;
 
@@ -89,12 +87,6 @@ public final class ConsumeCommand implements Command {
 
     @ParametersDelegate
     private final QueueOptions queue = new QueueOptions();
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

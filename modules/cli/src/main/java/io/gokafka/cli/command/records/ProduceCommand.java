@@ -7,10 +7,8 @@ import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -29,7 +27,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records: one that is an argument, or a line each of a file or of standard input. */
-public final class ProduceCommand implements Command {
+public final class ProduceCommand extends ClientCommand {
     @ParametersDelegate
     private final TargetOptions targetOptions = new TargetOptions();
 
@@ -53,12 +51,6 @@ public final class ProduceCommand implements Command {
 
     @ParametersDelegate
     private final SchemaOptions schemas = new SchemaOptions();
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) throws Exception {

@@ -6,10 +6,8 @@ import io.gokafka.api.request.CheckSchema;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Texts;
@@ -20,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Shows whether a subject would accept the schema of a file. Fails when the subject would not. */
-public final class SchemasCheckCommand implements Command {
+public final class SchemasCheckCommand extends ClientCommand {
     @ParametersDelegate
     private final SchemaFileOptions file = new SchemaFileOptions();
 
@@ -31,17 +29,10 @@ public final class SchemasCheckCommand implements Command {
             description = "Compare with this version only (default: those that the subject's level names)")
     private @Nullable Integer against;
 
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
     @Override
     public ExitCode run(Invocation invocation) throws IOException {
         String subject = invocation.plain().required("SUBJECT");
-        String path = invocation.plain().required("FILE");
-        invocation.plain().end();
+        String path = invocation.plain().last("FILE");
         if (against != null && against < 1) {
             throw CliException.usage("--against: " + against + " is no version; versions are counted from 1");
         }

@@ -1,18 +1,15 @@
 package io.gokafka.cli.command.schemas;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes a subject, or one version. */
-public final class SchemasDeleteCommand implements Command {
+public final class SchemasDeleteCommand extends ClientCommand {
     @Parameter(names = "--version", order = 1, placeholder = "N", description = "Delete only this version")
     private @Nullable Integer version;
 
@@ -22,16 +19,9 @@ public final class SchemasDeleteCommand implements Command {
             description = "Remove for good what is softly deleted already; its records may become unreadable")
     private boolean permanent;
 
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
     @Override
     public ExitCode run(Invocation invocation) {
-        String subject = invocation.plain().required("SUBJECT");
-        invocation.plain().end();
+        String subject = invocation.plain().last("SUBJECT");
         if (version != null && version < 1) {
             throw CliException.usage("--version: " + version + " is no version; versions are counted from 1");
         }

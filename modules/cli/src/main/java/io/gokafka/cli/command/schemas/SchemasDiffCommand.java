@@ -10,10 +10,8 @@ import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.api.schema.Incompatibility;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.SchemaFormats;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.schema.LineDiff;
@@ -29,7 +27,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the lines in which two schemas differ, and which of the schemas reads the other's records. */
-public final class SchemasDiffCommand implements Command {
+public final class SchemasDiffCommand extends ClientCommand {
     @Parameter(
             names = "--file",
             order = 1,
@@ -39,12 +37,6 @@ public final class SchemasDiffCommand implements Command {
 
     @ParametersDelegate
     private final SchemaFileOptions file = new SchemaFileOptions();
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     private record Side(String name, ParsedSchema schema) {}
 

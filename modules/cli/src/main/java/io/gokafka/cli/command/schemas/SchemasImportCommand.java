@@ -1,15 +1,12 @@
 package io.gokafka.cli.command.schemas;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.broker.registry.OtherRegistry;
 import io.gokafka.broker.registry.RegistryException;
 import io.gokafka.broker.registry.RegistryHttp;
 import io.gokafka.broker.registry.RegistryReader;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.schema.ImportReport;
@@ -28,7 +25,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Copies another schema registry. Fails when something could not be copied. */
-public final class SchemasImportCommand implements Command {
+public final class SchemasImportCommand extends ClientCommand {
     private static final int MOST_SHOWN = 50;
     private static final RegistryHttp.Flags FLAGS = new RegistryHttp.Flags("--from", "--source-config");
 
@@ -49,12 +46,6 @@ public final class SchemasImportCommand implements Command {
 
     @Parameter(names = "--dry-run", order = 3, description = "Only show what would be copied, and what conflicts")
     private boolean dryRun;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

@@ -1,13 +1,10 @@
 package io.gokafka.cli.command.schemas;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.SchemaVersion;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -19,18 +16,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the subjects, or the versions of one subject. */
-public final class SchemasListCommand implements Command {
+public final class SchemasListCommand extends ClientCommand {
     @Parameter(names = "--prefix", order = 1, placeholder = "TEXT", description = "Only subjects that begin with this")
     private String prefix = "";
 
     @Parameter(names = "--deleted", order = 2, description = "Also what is softly deleted")
     private boolean deleted;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

@@ -5,16 +5,14 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.io.IOException;
 
 /** Adds the schema of a file to a subject. */
-public final class SchemasRegisterCommand implements Command {
+public final class SchemasRegisterCommand extends ClientCommand {
     @ParametersDelegate
     private final SchemaFileOptions file = new SchemaFileOptions();
 
@@ -24,17 +22,10 @@ public final class SchemasRegisterCommand implements Command {
             description = "Sort what has no meaningful order, so that such spellings of a schema get one id")
     private boolean normalize;
 
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
     @Override
     public ExitCode run(Invocation invocation) throws IOException {
         String subject = invocation.plain().required("SUBJECT");
-        String path = invocation.plain().required("FILE");
-        invocation.plain().end();
+        String path = invocation.plain().last("FILE");
         SchemaDefinition schema = file.read(path, invocation.terminal());
         try (GokafkaClient client = connection.connect(invocation)) {
             RegisterSchema.Result result =

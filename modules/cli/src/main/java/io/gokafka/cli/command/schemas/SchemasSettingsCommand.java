@@ -1,16 +1,13 @@
 package io.gokafka.cli.command.schemas;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.AlterSchemaConfig;
 import io.gokafka.api.request.CompatibilityLevel;
 import io.gokafka.api.request.DescribeSchemaSettings;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -21,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Shows or changes the settings of a subject, or of the whole registry. */
-public final class SchemasSettingsCommand implements Command {
+public final class SchemasSettingsCommand extends ClientCommand {
     /** A flag's value, as a plain switch could not turn the setting off. */
     enum Truth {
         TRUE,
@@ -54,12 +51,6 @@ public final class SchemasSettingsCommand implements Command {
 
     @Parameter(names = "--force", order = 5, description = "Begin the mode import although there are schemas")
     private boolean force;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

@@ -1,15 +1,12 @@
 package io.gokafka.cli.command.schemas;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeSchemaVersion;
 import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaVersion;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Terminal;
@@ -23,15 +20,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Shows a schema, with its versions and references. */
-public final class SchemasShowCommand implements Command {
+public final class SchemasShowCommand extends ClientCommand {
     @Parameter(names = "--text-only", order = 1, description = "Print only the schema's text, as for a file")
     private boolean textOnly;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

@@ -14,8 +14,7 @@ final class AclViews {
 
     /** The only plain argument. Users of Kafka write {@code User:} before it. */
     static String user(Invocation invocation) {
-        String user = invocation.plain().required("USER");
-        invocation.plain().end();
+        String user = invocation.plain().last("USER");
         return user.replaceFirst("^" + Acl.USER, "");
     }
 

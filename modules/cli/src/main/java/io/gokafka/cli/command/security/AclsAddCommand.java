@@ -2,26 +2,18 @@ package io.gokafka.cli.command.security;
 
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.security.Acl;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
 /** {@code acls allow} and {@code acls deny}. */
-public final class AclsAddCommand implements Command {
+public final class AclsAddCommand extends ClientCommand {
     private final boolean allows;
 
     @ParametersDelegate
     private final AclOptions options = new AclOptions();
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     public AclsAddCommand(boolean allows) {
         this.allows = allows;

@@ -4,10 +4,8 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.client.GokafkaClient;
@@ -18,15 +16,9 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /** {@code acls check}: the broker's own verdict. The exit code is 1 when anything is denied. */
-public final class AclsCheckCommand implements Command {
+public final class AclsCheckCommand extends ClientCommand {
     @ParametersDelegate
     private final AclOptions options = new AclOptions();
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

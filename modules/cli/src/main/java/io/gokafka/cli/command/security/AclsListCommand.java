@@ -1,12 +1,9 @@
 package io.gokafka.cli.command.security;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
@@ -14,13 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** {@code acls list}. */
-public final class AclsListCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class AclsListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         AclFilter filter = invocation.plain().left() == 0 ? AclFilter.ALL : AclViews.ofUser(AclViews.user(invocation));

@@ -4,17 +4,15 @@ import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
 /** {@code acls remove}: takes back what {@code acls allow} or {@code acls deny} added with the same flags. */
-public final class AclsRemoveCommand implements Command {
+public final class AclsRemoveCommand extends ClientCommand {
     @Parameter(names = "--deny", order = 30, description = "Remove deny ACLs instead of allow ACLs")
     private boolean deny;
 
@@ -23,12 +21,6 @@ public final class AclsRemoveCommand implements Command {
 
     @ParametersDelegate
     private final AclOptions options = new AclOptions();
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

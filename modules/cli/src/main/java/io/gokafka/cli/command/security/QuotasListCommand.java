@@ -1,12 +1,10 @@
 package io.gokafka.cli.command.security;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
@@ -22,13 +20,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /** {@code quotas list}. */
-public final class QuotasListCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class QuotasListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();

@@ -1,15 +1,12 @@
 package io.gokafka.cli.command.security;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
@@ -22,7 +19,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** {@code quotas set}. */
-public final class QuotasSetCommand implements Command {
+public final class QuotasSetCommand extends ClientCommand {
     @Parameter(
             names = "--user",
             order = 1,
@@ -57,12 +54,6 @@ public final class QuotasSetCommand implements Command {
             placeholder = "N",
             description = "Requests a second to each broker, or none")
     private @Nullable String requests;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     private final Map<QuotaType, Double> set = new EnumMap<>(QuotaType.class);
     private final List<QuotaType> remove = new ArrayList<>();

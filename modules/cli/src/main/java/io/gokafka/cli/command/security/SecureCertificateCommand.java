@@ -16,8 +16,7 @@ public final class SecureCertificateCommand implements Command {
 
     @Override
     public ExitCode run(Invocation invocation) throws IOException, InterruptedException {
-        String user = invocation.plain().required("USER");
-        invocation.plain().end();
+        String user = invocation.plain().last("USER");
         if (!user.matches("[A-Za-z0-9][\\w.@-]{0,63}")) {
             throw CliException.usage(
                     "'" + user

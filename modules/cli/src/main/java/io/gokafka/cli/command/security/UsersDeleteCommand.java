@@ -1,21 +1,12 @@
 package io.gokafka.cli.command.security;
 
-import com.beust.jcommander.ParametersDelegate;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 
 /** {@code users delete}. */
-public final class UsersDeleteCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class UsersDeleteCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         String user = AclViews.user(invocation);

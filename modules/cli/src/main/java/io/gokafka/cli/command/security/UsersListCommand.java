@@ -1,12 +1,9 @@
 package io.gokafka.cli.command.security;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.security.ScramMechanism;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -14,13 +11,7 @@ import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
 /** {@code users list}. */
-public final class UsersListCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class UsersListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();

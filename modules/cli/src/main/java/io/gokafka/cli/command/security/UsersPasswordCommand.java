@@ -3,11 +3,8 @@ package io.gokafka.cli.command.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Terminal;
@@ -21,7 +18,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /** {@code users create} and {@code users password}. */
-public final class UsersPasswordCommand implements Command {
+public final class UsersPasswordCommand extends ClientCommand {
     private static final int MAX_BYTES = 1024;
 
     private final boolean creates;
@@ -32,12 +29,6 @@ public final class UsersPasswordCommand implements Command {
             placeholder = "FILE",
             description = "Has the password as its first line; - is standard input, which is the default")
     private String file = "-";
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     public UsersPasswordCommand(boolean creates) {
         this.creates = creates;

@@ -15,8 +15,7 @@ public final class JoinCommand implements Command {
 
     @Override
     public ExitCode run(Invocation invocation) throws Exception {
-        String address = invocation.plain().required("ADDRESS");
-        invocation.plain().end();
+        String address = invocation.plain().last("ADDRESS");
         if (!ConnectionOptions.areAddresses(address)) {
             throw CliException.usage("'" + address
                     + "' is not an address; give that of a member of the cluster, gRPC or" + " HTTP, as host:port");

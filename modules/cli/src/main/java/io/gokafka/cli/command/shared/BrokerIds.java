@@ -13,8 +13,7 @@ public final class BrokerIds {
 
     /** The only plain argument: a broker's id. */
     public static BrokerId id(Invocation invocation) {
-        String id = invocation.plain().required("ID");
-        invocation.plain().end();
+        String id = invocation.plain().last("ID");
         return named(id);
     }
 

@@ -79,8 +79,7 @@ final class StorageOptions {
 
     /** The data directory that the command line names. */
     static Path directory(Invocation invocation) {
-        String directory = invocation.plain().required("DIR");
-        invocation.plain().end();
+        String directory = invocation.plain().last("DIR");
         try {
             return Path.of(directory);
         } catch (InvalidPathException e) {

@@ -13,8 +13,7 @@ final class TopicOptions {
 
     /** The only plain argument: a topic's name. */
     static String name(Invocation invocation) {
-        String name = invocation.plain().required("NAME");
-        invocation.plain().end();
+        String name = invocation.plain().last("NAME");
         return TargetOptions.checkedTopic(name);
     }
 

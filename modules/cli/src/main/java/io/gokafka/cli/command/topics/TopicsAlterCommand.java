@@ -1,7 +1,6 @@
 package io.gokafka.cli.command.topics;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.AlterTopicConfig.Operation;
 import io.gokafka.api.request.DescribeConfig;
@@ -9,11 +8,9 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.PlannedMove;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.args.Suggestions;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.NameValue;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ErrorReport;
 import io.gokafka.cli.error.ExitCode;
@@ -28,7 +25,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Changes settings of a topic, how many partitions it has, and its replication factor. */
-public final class TopicsAlterCommand implements Command {
+public final class TopicsAlterCommand extends ClientCommand {
     @Parameter(
             names = "--config",
             order = 1,
@@ -58,12 +55,6 @@ public final class TopicsAlterCommand implements Command {
             order = 5,
             description = "Show the progress until the topic's reassignments have ended")
     private boolean waits;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) throws InterruptedException {

@@ -1,17 +1,14 @@
 package io.gokafka.cli.command.topics;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.BrokerIds;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.NameValue;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
@@ -23,7 +20,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a topic. */
-public final class TopicsCreateCommand implements Command {
+public final class TopicsCreateCommand extends ClientCommand {
     @Parameter(
             names = "--partitions",
             order = 1,
@@ -57,12 +54,6 @@ public final class TopicsCreateCommand implements Command {
             order = 5,
             description = "Succeed also when there is such a topic, which stays as it is")
     private boolean ifNotExists;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) throws InterruptedException {

@@ -1,26 +1,17 @@
 package io.gokafka.cli.command.topics;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 
 /** Deletes a topic. */
-public final class TopicsDeleteCommand implements Command {
+public final class TopicsDeleteCommand extends ClientCommand {
     @Parameter(names = "--if-exists", order = 1, description = "Succeed also when there is no such topic")
     private boolean ifExists;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

@@ -1,21 +1,18 @@
 package io.gokafka.cli.command.topics;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.cli.args.Values;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes the oldest records of a partition. */
-public final class TopicsDeleteRecordsCommand implements Command {
+public final class TopicsDeleteRecordsCommand extends ClientCommand {
     @Parameter(names = "--partition", order = 1, placeholder = "N", description = "The partition, from 0 (required)")
     private @Nullable Integer partition;
 
@@ -25,12 +22,6 @@ public final class TopicsDeleteRecordsCommand implements Command {
             placeholder = "OFFSET|end",
             description = "The first offset to keep (required); end: keep none of what is there now")
     private @Nullable String before;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

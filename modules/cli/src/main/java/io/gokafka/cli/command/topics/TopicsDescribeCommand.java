@@ -1,16 +1,13 @@
 package io.gokafka.cli.command.topics;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.Racks;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.MajorityHint;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.SettingViews;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Texts;
@@ -22,14 +19,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Describes a topic, with the offsets of its partitions. */
-public final class TopicsDescribeCommand implements Command {
+public final class TopicsDescribeCommand extends ClientCommand {
     private static final Duration FOR_OFFSETS = Duration.ofSeconds(15);
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

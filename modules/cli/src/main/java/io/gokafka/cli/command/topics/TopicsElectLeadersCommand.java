@@ -1,14 +1,11 @@
 package io.gokafka.cli.command.topics;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -20,13 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Makes preferred replicas the leaders of their partitions. */
-public final class TopicsElectLeadersCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class TopicsElectLeadersCommand extends ClientCommand {
     /**
      * What came of a partition.
      *

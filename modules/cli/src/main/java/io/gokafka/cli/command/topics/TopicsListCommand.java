@@ -1,27 +1,18 @@
 package io.gokafka.cli.command.topics;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.Metadata;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
 /** Lists the topics. */
-public final class TopicsListCommand implements Command {
+public final class TopicsListCommand extends ClientCommand {
     @Parameter(names = "--internal", order = 1, description = "Also list the internal topics")
     private boolean internal;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

@@ -1,7 +1,6 @@
 package io.gokafka.cli.command.topics;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.Racks;
 import io.gokafka.api.TopicPartition;
@@ -11,10 +10,8 @@ import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.PlannedMove;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.BrokerIds;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -31,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Moves a partition, a topic, or a broker's replicas to other brokers, or gives up such moves. */
-public final class TopicsMoveCommand implements Command {
+public final class TopicsMoveCommand extends ClientCommand {
     @Parameter(names = "--partition", order = 1, placeholder = "N", description = "The partition, from 0")
     private @Nullable Integer partition;
 
@@ -64,12 +61,6 @@ public final class TopicsMoveCommand implements Command {
 
     @Parameter(names = "--dry-run", order = 8, description = "With --all or --from: only show the moves")
     private boolean dryRun;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) throws InterruptedException {

@@ -1,13 +1,10 @@
 package io.gokafka.cli.command.topics;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeProducers.Producer;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -17,15 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the idempotent producers that a partition remembers. */
-public final class TopicsProducersCommand implements Command {
+public final class TopicsProducersCommand extends ClientCommand {
     @Parameter(names = "--partition", order = 1, placeholder = "N", description = "The partition, from 0 (required)")
     private @Nullable Integer partition;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

@@ -1,17 +1,14 @@
 package io.gokafka.cli.command.topics;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.MajorityHint;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -22,18 +19,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Has the best replica that is left lead, where a majority is lost for good. */
-public final class TopicsRecoverCommand implements Command {
+public final class TopicsRecoverCommand extends ClientCommand {
     @Parameter(
             names = "--accept-loss",
             order = 1,
             description = "Accept the loss of records that the best remaining replica lacks")
     private boolean acceptLoss;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     /**
      * What came of a partition.

@@ -1,24 +1,15 @@
 package io.gokafka.cli.command.topics;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.DescribeConfig;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.SettingViews;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
 /** Shows all settings of a topic. */
-public final class TopicsSettingsCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class TopicsSettingsCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         String name = TopicOptions.name(invocation);

@@ -1,13 +1,10 @@
 package io.gokafka.cli.command.transactions;
 
 import com.beust.jcommander.Parameter;
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.cli.args.Values;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -15,7 +12,7 @@ import io.gokafka.client.GokafkaClient;
 import org.jspecify.annotations.Nullable;
 
 /** Aborts the open transaction of a producer, or in one partition a transaction that no coordinator knows. */
-public final class TransactionsAbortCommand implements Command {
+public final class TransactionsAbortCommand extends ClientCommand {
     @Parameter(
             names = "--topic",
             order = 1,
@@ -32,12 +29,6 @@ public final class TransactionsAbortCommand implements Command {
             placeholder = "OFFSET",
             description = "Where the transaction begins there; 'topics producers' shows it")
     private @Nullable String start;
-
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {

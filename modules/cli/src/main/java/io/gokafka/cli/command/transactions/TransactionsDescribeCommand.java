@@ -1,26 +1,16 @@
 package io.gokafka.cli.command.transactions;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.DescribeTransaction;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 
 /** Describes a transactional producer, and the partitions of its open transaction. */
-public final class TransactionsDescribeCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class TransactionsDescribeCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
-        String name = invocation.plain().required("NAME");
-        invocation.plain().end();
+        String name = invocation.plain().last("NAME");
         try (GokafkaClient client = connection.connect(invocation)) {
             DescribeTransaction.Result producer = client.transactions().describe(name);
             if (!output.isJson()) {

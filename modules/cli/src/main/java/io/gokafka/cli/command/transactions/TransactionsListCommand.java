@@ -1,11 +1,8 @@
 package io.gokafka.cli.command.transactions;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.ListTransactions.Transaction;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -13,13 +10,7 @@ import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
 /** Lists the transactional producers. */
-public final class TransactionsListCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class TransactionsListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
