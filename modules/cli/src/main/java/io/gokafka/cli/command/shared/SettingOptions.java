@@ -26,13 +26,24 @@ public final class SettingOptions {
 
     /** At least one change. */
     public List<Change> changes() {
-        List<Change> changes = new ArrayList<>();
-        NameValue.parse("--config", configs)
-                .forEach((key, value) -> changes.add(new Change(key, Operation.SET, Optional.of(value))));
-        deleted.forEach(key -> changes.add(new Change(key, Operation.DELETE, Optional.empty())));
+        List<Change> changes = changesIfAny();
         if (changes.isEmpty()) {
             throw CliException.usage("there is nothing to change; give --config or --delete-config");
         }
         return changes;
+    }
+
+    /** The changes, for a command that has other flags too. */
+    public List<Change> changesIfAny() {
+        List<Change> changes = new ArrayList<>();
+        NameValue.parse("--config", configs)
+                .forEach((key, value) -> changes.add(new Change(key, Operation.SET, Optional.of(value))));
+        deleted.forEach(key -> changes.add(new Change(key, Operation.DELETE, Optional.empty())));
+        return changes;
+    }
+
+    /** The settings that go back to their defaults. */
+    public List<String> deleted() {
+        return List.copyOf(deleted);
     }
 }

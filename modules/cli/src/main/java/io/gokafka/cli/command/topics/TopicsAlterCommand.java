@@ -1,6 +1,7 @@
 package io.gokafka.cli.command.topics;
 
 import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.AlterTopicConfig.Operation;
 import io.gokafka.api.request.DescribeConfig;
@@ -10,7 +11,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.args.Suggestions;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.command.shared.NameValue;
+import io.gokafka.cli.command.shared.SettingOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ErrorReport;
 import io.gokafka.cli.error.ExitCode;
@@ -20,25 +21,12 @@ import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.Topics;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Changes settings of a topic, how many partitions it has, and its replication factor. */
 public final class TopicsAlterCommand extends ClientCommand {
-    @Parameter(
-            names = "--config",
-            order = 1,
-            placeholder = "KEY=VALUE",
-            description = "A setting and its new value; may be repeated")
-    private List<String> configs = new ArrayList<>();
-
-    @Parameter(
-            names = "--delete-config",
-            order = 2,
-            placeholder = "KEY",
-            description = "A setting that goes back to its default; may be repeated")
-    private List<String> deleted = new ArrayList<>();
+    @ParametersDelegate
+    private final SettingOptions settings = new SettingOptions();
 
     @Parameter(names = "--partitions", order = 3, placeholder = "N", description = "How many partitions, more than now")
     private @Nullable Integer partitions;
@@ -107,26 +95,23 @@ public final class TopicsAlterCommand extends ClientCommand {
     }
 
     private List<Change> changes() {
-        List<Change> changes = new ArrayList<>();
-        Map<String, String> set = NameValue.parse("--config", configs);
-        set.forEach((key, value) -> changes.add(new Change(key, Operation.SET, Optional.of(value))));
-        for (String key : deleted) {
-            if (set.containsKey(key)) {
+        List<Change> changes = settings.changesIfAny();
+        for (String key : settings.deleted()) {
+            if (changes.stream().anyMatch(change -> change.operation() == Operation.SET && change.name().equals(key))) {
                 throw CliException.usage("'" + key + "' is both set by --config and deleted by --delete-config");
             }
-            changes.add(new Change(key, Operation.DELETE, Optional.empty()));
         }
         return changes;
     }
 
     /** Brokers take back what they do not have without a word, for the tools of others. */
     private void checkDeleted(Topics topics, String name) {
-        if (deleted.isEmpty()) {
+        if (settings.deleted().isEmpty()) {
             return;
         }
         List<String> known =
                 topics.settings(name).stream().map(DescribeConfig.Entry::name).toList();
-        for (String key : deleted) {
+        for (String key : settings.deleted()) {
             if (!known.contains(key)) {
                 throw CliException.usage("there is no topic setting '" + key + "'" + Suggestions.didYouMean(key, known)
                         + "; see 'gokafka topics settings " + name + "'");
