@@ -1,14 +1,11 @@
 package io.gokafka.transport.kafka.group;
 
 import io.gokafka.api.request.CommitOffsets;
-import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.AbstractApi;
-import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;
-import io.gokafka.transport.kafka.api.KafkaErrors;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,33 +47,10 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
-        CommitOffsets commit = new CommitOffsets(request.groupId(), member(request), wanted.offsets());
-        return Answers.map(
-                submit(requests, commit, call),
-                stored -> {
-                    wanted.stored(stored.failures());
-                    return response;
-                },
-                failure -> {
-                    wanted.failed(error(failure.code(), call.version()));
-                    return response;
-                });
-    }
-
-    /** To the coordinator, the member of a missing group is an unknown member, as gokafka's own clients expect. Kafka names the group. */
-    static CompletableFuture<CommitOffsets.Result> submit(Requests requests, CommitOffsets commit, Call call) {
-        return requests.submit(commit, call.context())
-                .exceptionallyComposeAsync(
-                        fault -> KafkaErrors.failure(fault).code() != ErrorCode.UNKNOWN_MEMBER
-                                ? CompletableFuture.failedFuture(fault)
-                                : Answers.map(
-                                                requests.submit(new DescribeGroup(commit.group()), call.context()),
-                                                _ -> fault,
-                                                failure -> failure.code() == ErrorCode.UNKNOWN_GROUP
-                                                        ? failure.toException()
-                                                        : fault)
-                                        .thenCompose(CompletableFuture::failedFuture),
-                        Thread::startVirtualThread);
+        Optional<CommitOffsets.Member> member =
+                WantedOffsets.member(request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
+        CommitOffsets commit = new CommitOffsets(request.groupId(), member, wanted.offsets());
+        return wanted.commit(requests, commit, call, code -> error(code, call.version()), response);
     }
 
     /** Clients of earlier versions know no epochs of members: they are told what Kafka tells them. */
@@ -113,14 +87,5 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
                 .setName(topic.name())
                 .setTopicId(topic.topicId())
                 .setPartitions(answers);
-    }
-
-    private static Optional<CommitOffsets.Member> member(OffsetCommitRequestData request) {
-        return request.memberId().isEmpty() && request.generationIdOrMemberEpoch() < 0
-                ? Optional.empty()
-                : Optional.of(new CommitOffsets.Member(
-                        request.memberId(),
-                        request.generationIdOrMemberEpoch(),
-                        Optional.ofNullable(request.groupInstanceId())));
     }
 }

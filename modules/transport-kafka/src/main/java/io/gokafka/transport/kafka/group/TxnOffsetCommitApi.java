@@ -6,7 +6,6 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.AbstractApi;
-import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.ArrayList;
@@ -46,23 +45,16 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
+        Optional<CommitOffsets.Member> member =
+                WantedOffsets.member(request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
         CommitOffsets commit = new CommitOffsets(
                 request.groupId(),
-                member(request),
+                member,
                 wanted.offsets(),
                 Optional.of(new CommitOffsets.InTransaction(
                         new TransactionRef(request.transactionalId(), call.version() >= JOINS),
                         new ProducerIdentity(request.producerId(), request.producerEpoch()))));
-        return Answers.map(
-                OffsetCommitApi.submit(requests, commit, call),
-                stored -> {
-                    wanted.stored(stored.failures());
-                    return response;
-                },
-                failure -> {
-                    wanted.failed(GroupErrors.ofTransactionalCommit(failure.code(), call.version()));
-                    return response;
-                });
+        return wanted.commit(requests, commit, call, code -> GroupErrors.ofTransactionalCommit(code, call.version()), response);
     }
 
     private TxnOffsetCommitResponseTopic add(TxnOffsetCommitRequestTopic topic, WantedOffsets wanted, Call call) {
@@ -89,14 +81,5 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
                 .setName(topic.name())
                 .setTopicId(topic.topicId())
                 .setPartitions(answers);
-    }
-
-    private static Optional<CommitOffsets.Member> member(TxnOffsetCommitRequestData request) {
-        return request.memberId().isEmpty() && request.generationIdOrMemberEpoch() < 0
-                ? Optional.empty()
-                : Optional.of(new CommitOffsets.Member(
-                        request.memberId(),
-                        request.generationIdOrMemberEpoch(),
-                        Optional.ofNullable(request.groupInstanceId())));
     }
 }

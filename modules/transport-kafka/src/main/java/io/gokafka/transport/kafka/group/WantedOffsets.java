@@ -1,16 +1,23 @@
 package io.gokafka.transport.kafka.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
-import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.transport.kafka.api.Answers;
+import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -85,14 +92,47 @@ final class WantedOffsets {
         return offsets;
     }
 
-    /** They are stored, but for some: the coordinator may know already that a topic was deleted. */
-    void stored(Map<TopicPartition, Failure> failures) {
-        pending.forEach(one -> Optional.ofNullable(failures.get(one.partition()))
-                .ifPresent(failure -> one.refusal().accept(KafkaErrors.of(failure.code()))));
+    /** The member that commits; empty for a client outside of the group. */
+    static Optional<CommitOffsets.Member> member(String id, int epoch, @Nullable String instanceId) {
+        return id.isEmpty() && epoch < 0
+                ? Optional.empty()
+                : Optional.of(new CommitOffsets.Member(id, epoch, Optional.ofNullable(instanceId)));
     }
 
-    /** None is stored. */
-    void failed(Errors error) {
-        pending.forEach(one -> one.refusal().accept(error));
+    /**
+     * Commits the offsets, and completes with the response when each refusal has been told.
+     *
+     * @param error Kafka's error for a commit that fails as a whole
+     */
+    <R> CompletableFuture<R> commit(
+            Requests requests, CommitOffsets commit, Call call, Function<ErrorCode, Errors> error, R response) {
+        return Answers.map(
+                submit(requests, commit, call),
+                stored -> {
+                    // The coordinator may know already that a topic was deleted.
+                    pending.forEach(one -> Optional.ofNullable(stored.failures().get(one.partition()))
+                            .ifPresent(failure -> one.refusal().accept(KafkaErrors.of(failure.code()))));
+                    return response;
+                },
+                failure -> {
+                    pending.forEach(one -> one.refusal().accept(error.apply(failure.code())));
+                    return response;
+                });
+    }
+
+    /** To the coordinator, the member of a missing group is an unknown member, as gokafka's own clients expect. Kafka names the group. */
+    private static CompletableFuture<CommitOffsets.Result> submit(Requests requests, CommitOffsets commit, Call call) {
+        return requests.submit(commit, call.context())
+                .exceptionallyComposeAsync(
+                        fault -> KafkaErrors.failure(fault).code() != ErrorCode.UNKNOWN_MEMBER
+                                ? CompletableFuture.failedFuture(fault)
+                                : Answers.map(
+                                                requests.submit(new DescribeGroup(commit.group()), call.context()),
+                                                _ -> fault,
+                                                failure -> failure.code() == ErrorCode.UNKNOWN_GROUP
+                                                        ? failure.toException()
+                                                        : fault)
+                                        .thenCompose(CompletableFuture::failedFuture),
+                        Thread::startVirtualThread);
     }
 }
