@@ -1,9 +1,6 @@
 package io.gokafka.consensus.jgroups;
 
-import io.gokafka.api.BrokerId;
-import io.gokafka.api.HostPort;
 import io.gokafka.api.LogId;
-import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.GroupSpec;
@@ -11,6 +8,7 @@ import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Throttles;
 import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.consensus.jgroups.stack.ChannelConsensus;
 import io.gokafka.consensus.jgroups.stack.MainChannel;
 import io.gokafka.raft.replica.AnswerTimes;
 import io.gokafka.raft.replica.BrokerThrottle;
@@ -22,8 +20,6 @@ import io.gokafka.raft.replica.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -31,11 +27,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** One broker's channel and its groups. Safe for use by several threads. */
-final class JGroupsConsensus implements Consensus {
+final class JGroupsConsensus extends ChannelConsensus {
     private static final Duration HOUSEKEEPING = Duration.ofSeconds(1);
     private static final Duration LEADER_SILENCE = Duration.ofSeconds(20);
     private static final int CHECK_LEADER_EVERY = 10;
@@ -48,7 +43,6 @@ final class JGroupsConsensus implements Consensus {
 
     private final ConsensusContext context;
     private final JGroupsSettings settings;
-    private final MainChannel channel;
     private final ScheduledThreadPoolExecutor timer;
     private final ThreadFactory threads = Thread.ofVirtual().name("consensus").factory();
     private final Executor executor = task -> threads.newThread(task).start();
@@ -64,41 +58,15 @@ final class JGroupsConsensus implements Consensus {
     private long rounds;
 
     JGroupsConsensus(ConsensusContext context, JGroupsSettings settings, MainChannel channel) {
+        super(channel);
         this.context = context;
         this.settings = settings;
-        this.channel = channel;
         this.throttle = new BrokerThrottle(context.self(), new SharedTimers());
         timer = new ScheduledThreadPoolExecutor(
                 1, Thread.ofPlatform().daemon().name("consensus-timer").factory());
         timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy()); // after close
         var _ = timer.scheduleWithFixedDelay(
                 this::housekeep, HOUSEKEEPING.toMillis(), HOUSEKEEPING.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    @Override
-    public void updatePeers(Map<BrokerId, HostPort> peers) {
-        channel.peers(peers);
-    }
-
-    @Override
-    public void fence(Set<UUID> directories) {
-        channel.fence(directories);
-    }
-
-    @Override
-    public boolean isolate(boolean isIsolated) {
-        channel.isolate(isIsolated);
-        return true;
-    }
-
-    @Override
-    public Set<BrokerId> reachable() {
-        return channel.reachable();
-    }
-
-    @Override
-    public void onReachableChange(Consumer<Set<BrokerId>> listener) {
-        channel.onReachableChange(listener);
     }
 
     @Override

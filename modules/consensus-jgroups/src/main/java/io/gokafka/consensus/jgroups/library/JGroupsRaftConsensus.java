@@ -1,15 +1,13 @@
 package io.gokafka.consensus.jgroups.library;
 
-import io.gokafka.api.BrokerId;
-import io.gokafka.api.HostPort;
 import io.gokafka.api.LogId;
-import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.consensus.jgroups.stack.ChannelConsensus;
 import io.gokafka.consensus.jgroups.stack.MainChannel;
 import io.gokafka.raft.RaftSettings;
 import io.gokafka.raft.replica.CatchUpBudget;
@@ -17,21 +15,17 @@ import io.gokafka.raft.replica.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 
 /** One broker's channel and its groups. Safe for use by several threads. */
-final class JGroupsRaftConsensus implements Consensus, Timers {
+final class JGroupsRaftConsensus extends ChannelConsensus implements Timers {
     private static final long CHECK_LEADERS_SECONDS = 10;
 
-    private final MainChannel channel;
     private final Shared shared;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("consensus-timer").factory(), new ThreadPoolExecutor.DiscardPolicy());
@@ -39,7 +33,7 @@ final class JGroupsRaftConsensus implements Consensus, Timers {
     private boolean closed;
 
     JGroupsRaftConsensus(ConsensusContext context, RaftSettings settings, MainChannel channel) {
-        this.channel = channel;
+        super(channel);
         ThreadFactory threads = Thread.ofVirtual().name("jgroups-raft").factory();
         shared = new Shared(
                 context.self(),
@@ -75,32 +69,6 @@ final class JGroupsRaftConsensus implements Consensus, Timers {
         replica.start();
         var _ = channel.joined().thenRun(() -> network.connect(channel, replica));
         return replica;
-    }
-
-    @Override
-    public void updatePeers(Map<BrokerId, HostPort> peers) {
-        channel.peers(peers);
-    }
-
-    @Override
-    public void fence(Set<UUID> directories) {
-        channel.fence(directories);
-    }
-
-    @Override
-    public boolean isolate(boolean isIsolated) {
-        channel.isolate(isIsolated);
-        return true;
-    }
-
-    @Override
-    public Set<BrokerId> reachable() {
-        return channel.reachable();
-    }
-
-    @Override
-    public void onReachableChange(Consumer<Set<BrokerId>> listener) {
-        channel.onReachableChange(listener);
     }
 
     @Override
