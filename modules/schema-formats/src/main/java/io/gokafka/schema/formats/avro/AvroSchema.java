@@ -9,6 +9,7 @@ import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.schema.formats.common.Digest;
 import io.gokafka.schema.formats.common.Findings;
 import io.gokafka.schema.formats.common.JsonReader;
+import io.gokafka.schema.formats.common.JsonTextSchema;
 import io.gokafka.schema.formats.common.JsonWriter;
 import io.gokafka.schema.formats.common.Parsing;
 import io.gokafka.schema.formats.common.Records;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import org.apache.avro.Schema;
 
 /** A parsed Avro schema. Its text is what Avro's library prints, with referenced types by name. */
-final class AvroSchema implements ParsedSchema {
+final class AvroSchema implements JsonTextSchema {
     private final Schema schema;
     private final String text;
     private final List<ReferencedSchema> references;
@@ -44,16 +45,6 @@ final class AvroSchema implements ParsedSchema {
     @Override
     public String text() {
         return text;
-    }
-
-    @Override
-    public String displayText() {
-        return JsonWriter.indented(JsonReader.schema(text));
-    }
-
-    @Override
-    public String identity() {
-        return Digest.of(text);
     }
 
     /** The library prints each type at its first use. A schema that is too deep in this form has no twin without references. */

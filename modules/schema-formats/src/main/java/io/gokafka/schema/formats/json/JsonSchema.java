@@ -7,10 +7,10 @@ import io.gokafka.api.schema.ReferencedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaLimits;
-import io.gokafka.schema.formats.common.Digest;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Findings;
 import io.gokafka.schema.formats.common.JsonReader;
+import io.gokafka.schema.formats.common.JsonTextSchema;
 import io.gokafka.schema.formats.common.JsonWriter;
 import io.gokafka.schema.formats.common.Records;
 import io.gokafka.schema.formats.common.UnusableSchema;
@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A parsed JSON Schema. Its text is the source without spaces. A record's payload is JSON in UTF-8. */
-final class JsonSchema implements ParsedSchema {
+final class JsonSchema implements JsonTextSchema {
     private static final long MAX_STEPS_OF_A_RECORD = 10L * SchemaLimits.MAX_RECORD_VALUES;
 
     private final String text;
@@ -47,16 +47,6 @@ final class JsonSchema implements ParsedSchema {
     @Override
     public String text() {
         return text;
-    }
-
-    @Override
-    public String displayText() {
-        return JsonWriter.indented(JsonReader.schema(text));
-    }
-
-    @Override
-    public String identity() {
-        return Digest.of(text);
     }
 
     @Override
