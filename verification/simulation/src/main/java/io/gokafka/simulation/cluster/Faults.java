@@ -273,7 +273,7 @@ final class Faults {
     }
 
     /** Other faults may last for hours. An obstacle that outlasts them fails the run, because this fault does not end. */
-    private static void outlast(ClusterRun.Obstacle obstacle) throws InterruptedException {
+    private static void outlast(BrokersRun.Obstacle obstacle) throws InterruptedException {
         Optional<String> told = Optional.empty();
         for (Optional<String> found = obstacle.find(); found.isPresent(); found = obstacle.find()) {
             if (!found.equals(told)) {

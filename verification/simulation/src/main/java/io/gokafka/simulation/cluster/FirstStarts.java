@@ -48,7 +48,7 @@ final class FirstStarts {
         for (Thread thread : threads) {
             thread.join();
         }
-        ClusterRun.await(() -> areReady() ? Optional.empty() : Optional.of("the cluster does not form"));
+        BrokersRun.await(() -> areReady() ? Optional.empty() : Optional.of("the cluster does not form"));
     }
 
     private boolean areReady() {

@@ -1,66 +1,46 @@
 package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.simulation.Runs;
-import io.gokafka.simulation.Simulation;
 import io.gokafka.simulation.check.ClientHistory;
 import io.gokafka.simulation.check.ExactlyOnce;
 import io.gokafka.simulation.check.Stored;
-import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.kafka.Fetcher;
 import io.gokafka.simulation.kafka.IdempotentWriter;
 import io.gokafka.simulation.kafka.Library;
-import io.gokafka.simulation.runtime.EventLoop;
-import io.gokafka.simulation.runtime.SimulatedProcess;
 import io.gokafka.simulation.runtime.Story;
+import io.gokafka.simulation.world.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * One run of whole brokers that start for the first time under faults, and then lose disks. No operator gives a command. There must never
  * be two clusters ({@link OneCluster}), and no acknowledged record may be lost. Must be loaded by a
  * {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
-public sealed class FoundingRun implements Runs permits MistakeRun {
+public sealed class FoundingRun extends BrokersRun permits MistakeRun {
     static final TopicPartition EVENTS = new TopicPartition("events", 0);
     private static final int LOSSES = 2;
 
-    private Supplier<String> story = () -> "";
 
     /** For the class loader. */
     public FoundingRun() {}
 
     @Override
-    public Simulation.Result run(long seed) {
-        EventLoop loop = EventLoop.begin(seed);
-        story = loop.story()::toString;
-        Scenario scenario =
-                Scenario.of(loop.scheduler()).withThreeReplicas(loop.scheduler().below(3) == 0 ? 5 : 3);
-        Cluster cluster = new Cluster(scenario, ClusterRun.newFolder(), new SimulatedProcess(loop, "operator"));
-        cluster.onConsensusStart(new OneCluster(cluster)::check);
+    Scenario scenario(Scheduler chance) {
+return Scenario.of(chance).withThreeReplicas(chance.below(3) == 0 ? 5 : 3);
+    }
+
+    @Override
+    Plan plan(Cluster cluster) {
+cluster.onConsensusStart(new OneCluster(cluster)::check);
         ClientHistory history = new ClientHistory();
         IdempotentWriter writer =
                 new IdempotentWriter("writer", Library.JAVA, cluster.newClientNode(), history, EVENTS);
         long[] written = {0};
-        try {
-            loop.run(cluster.operator(), () -> written[0] = script(cluster, writer, history));
-        } catch (Violation | RuntimeException e) {
-            throw new Violation("seed " + seed + ": " + e.getMessage() + '\n' + scenario, e);
-        } finally {
-            cluster.machines().forEach(Machine::crash);
-            ClusterRun.delete(cluster.folder());
-        }
-        return new Simulation.Result(
-                loop.scheduler().trace().hash(), loop.scheduler().trace().count(), written[0]);
-    }
-
-    @Override
-    public String trace() {
-        return story.get();
+return new Plan(() -> written[0] = script(cluster, writer, history), () -> written[0]);
     }
 
     /** Returns how many records the cluster has at the end. */
@@ -88,7 +68,7 @@ public sealed class FoundingRun implements Runs permits MistakeRun {
         Fetcher fetcher = new Fetcher(Library.JAVA, cluster.newClientNode());
         List<Stored> records = new ArrayList<>();
         long[] next = {0};
-        ClusterRun.await(() -> {
+        await(() -> {
             long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
             Optional<Fetcher.Page> page = fetcher.fetch(EVENTS, next[0], deadline);
             page.ifPresent(read -> {

@@ -18,29 +18,24 @@ import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SourceContact;
 import io.gokafka.api.source.SourceSettings;
-import io.gokafka.simulation.Runs;
-import io.gokafka.simulation.Simulation;
 import io.gokafka.simulation.invariant.Violation;
-import io.gokafka.simulation.runtime.EventLoop;
-import io.gokafka.simulation.runtime.SimulatedProcess;
+import io.gokafka.simulation.world.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * One run of a link: a topic is copied and promoted under faults. The copy must have the source's batches at the source's offsets, no open
  * transaction, no memory of the source's producers, and the source's groups. One run in three promotes by force while the source is still written to. Must be
  * loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
-public final class LinkRun implements Runs {
+public final class LinkRun extends BrokersRun {
     private static final String LINK = "old";
     private static final int MOST_CHANGES = 300;
     private static final int READ_BYTES = 1 << 20;
 
-    private Supplier<String> story = () -> "";
     private long copiedBatches;
     private boolean isSourceWritten;
 
@@ -48,35 +43,21 @@ public final class LinkRun implements Runs {
     public LinkRun() {}
 
     @Override
-    public Simulation.Result run(long seed) {
-        EventLoop loop = EventLoop.begin(seed);
-        story = loop.story()::toString;
-        copiedBatches = 0;
-        Scenario drawn = Scenario.of(loop.scheduler());
-        Scenario scenario =
-                drawn.with(drawn.brokers(), Map.of("share-topic-partitions", "2", "link-sync-interval", "500ms"));
-        Cluster cluster = new Cluster(scenario, ClusterRun.newFolder(), new SimulatedProcess(loop, "operator"));
-        try {
-            loop.run(cluster.operator(), () -> script(cluster, new Operator(cluster)));
-        } catch (Violation | RuntimeException e) {
-            throw new Violation("seed " + seed + ": " + e.getMessage() + '\n' + scenario, e);
-        } finally {
-            cluster.machines().forEach(Machine::crash);
-            ClusterRun.delete(cluster.folder());
-        }
-        return new Simulation.Result(
-                loop.scheduler().trace().hash(), loop.scheduler().trace().count(), copiedBatches);
+    Scenario scenario(Scheduler chance) {
+Scenario drawn = Scenario.of(chance);
+return drawn.with(drawn.brokers(), Map.of("share-topic-partitions", "2", "link-sync-interval", "500ms"));
     }
 
     @Override
-    public String trace() {
-        return story.get();
+    Plan plan(Cluster cluster) {
+copiedBatches = 0;
+return new Plan(() -> script(cluster, new Operator(cluster)), () -> copiedBatches);
     }
 
     private void script(Cluster cluster, Operator operator) throws InterruptedException {
         cluster.source().create();
         awaitEnd("the link is not created", cluster.operator().start("founding", () -> createLink(cluster, operator)));
-        ClusterRun.await(() -> unlessIn(DescribeLinks.State.COPYING, operator));
+        await(() -> unlessIn(DescribeLinks.State.COPYING, operator));
         isSourceWritten = true;
         Thread writer = cluster.operator().start("source", () -> writeSource(cluster));
         Faults faults = new Faults(cluster, operator);
@@ -93,29 +74,22 @@ public final class LinkRun implements Runs {
         Thread promoting =
                 cluster.operator().start("promotion", () -> operator.insist(promote, ErrorCode.INVALID_REQUEST));
         faults.make(4);
-        ClusterRun.await(() -> faults.areOver() ? Optional.empty() : Optional.of("a fault does not end"));
+        await(() -> faults.areOver() ? Optional.empty() : Optional.of("a fault does not end"));
         awaitEnd("the promotion is not accepted", promoting);
-        ClusterRun.await(() -> unlessIn(DescribeLinks.State.PROMOTED, operator));
+        await(() -> unlessIn(DescribeLinks.State.PROMOTED, operator));
         isSourceWritten = false;
 
         for (TopicPartition partition : SimulatedSource.PARTITIONS) {
-            ClusterRun.await(() -> check(cluster, operator, partition, isForced));
+            await(() -> check(cluster, operator, partition, isForced));
         }
         if (!isForced) {
-            ClusterRun.await(() -> cluster.source().groups().settingsDiffer(operator));
+            await(() -> cluster.source().groups().settingsDiffer(operator));
         }
-        ClusterRun.await(
-                () -> new Replicas(cluster).unevenGroup().map(group -> "replicas do not become equal: " + group));
-    }
-
-    private static void awaitEnd(String otherwise, Thread thread) throws InterruptedException {
-        ClusterRun.await(() -> thread.isAlive() ? Optional.of(otherwise) : Optional.empty());
+        awaitEqualReplicas(cluster);
     }
 
     private static void createLink(Cluster cluster, Operator operator) throws InterruptedException {
-        for (Machine machine : cluster.machines().subList(0, cluster.scenario().brokers())) {
-            operator.addBroker(machine);
-        }
+        addBrokers(cluster, operator);
         SourceContact source = new SourceContact(
                 List.of(new HostPort("127.0.0.1", 1)), Map.of(SourceSettings.PLUGIN, SimulatedPlugins.NAME));
         LinkScope scope = new LinkScope(List.of("*"), List.of(), List.of("*"), false, false, 3);

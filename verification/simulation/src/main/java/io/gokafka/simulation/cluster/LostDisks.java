@@ -164,7 +164,7 @@ final class LostDisks {
         member.duty(Machine.Duty.LEAVING);
         twin.duty(Machine.Duty.MEMBER);
         twin.start();
-        ClusterRun.await(() -> isReady(twin) ? Optional.empty() : Optional.of(twin + " is not replaced"));
+        BrokersRun.await(() -> isReady(twin) ? Optional.empty() : Optional.of(twin + " is not replaced"));
         write.run();
         heal();
         awaitRefusal(member);
@@ -172,11 +172,11 @@ final class LostDisks {
     }
 
     static void awaitRefusal(Machine machine) throws InterruptedException {
-        ClusterRun.await(() -> machine.expectsRefusal() ? Optional.of(machine + " is not refused") : Optional.empty());
+        BrokersRun.await(() -> machine.expectsRefusal() ? Optional.of(machine + " is not refused") : Optional.empty());
     }
 
     void awaitWhole() throws InterruptedException {
-        ClusterRun.await(
+        BrokersRun.await(
                 () -> members().stream().allMatch(LostDisks::isReady) && new Replicas(cluster).surviveALostDisk()
                         ? new Replicas(cluster).unevenGroup()
                         : Optional.of("a broker or a replica is not whole"));

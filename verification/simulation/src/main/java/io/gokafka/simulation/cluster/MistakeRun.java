@@ -28,7 +28,7 @@ public final class MistakeRun extends FoundingRun {
             machine.duty(Machine.Duty.MEMBER);
             machine.start();
         }
-        ClusterRun.await(() -> machines.stream().allMatch(LostDisks::isReady)
+        await(() -> machines.stream().allMatch(LostDisks::isReady)
                 ? Optional.empty()
                 : Optional.of("the cluster does not form"));
         new Operator(cluster).createTopic(EVENTS.topic(), 1, Map.of("retention.ms", "-1"));

@@ -178,7 +178,7 @@ final class Mistakes {
         checkUnchanged(intact, before);
         intact.duty(Machine.Duty.LOST);
         awaitReady(behind);
-        ClusterRun.await(() -> new Operator(cluster)
+        BrokersRun.await(() -> new Operator(cluster)
                         .ask(new DescribeStatus())
                         .attention()
                         .toString()
@@ -193,7 +193,7 @@ final class Mistakes {
     }
 
     private static void awaitReady(Machine machine) throws InterruptedException {
-        ClusterRun.await(() -> LostDisks.isReady(machine) ? Optional.empty() : Optional.of(machine + " is not ready"));
+        BrokersRun.await(() -> LostDisks.isReady(machine) ? Optional.empty() : Optional.of(machine + " is not ready"));
     }
 
     private static void checkUnchanged(Machine machine, Map<LogId, Long> before) {

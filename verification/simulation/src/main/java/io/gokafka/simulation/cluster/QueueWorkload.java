@@ -130,13 +130,13 @@ final class QueueWorkload {
             logs.put(partition, readAll(partition));
         }
         ExactlyOnce.check(history, logs, Map.of());
-        ClusterRun.await(() -> unfinished(operator, logs));
+        BrokersRun.await(() -> unfinished(operator, logs));
         stop(workers);
         Set<String> deadLetters =
                 readAll(DEAD_LETTERS).stream().map(Stored::value).collect(Collectors.toSet());
         Set<String> dropped = hasDeadLetters ? Set.of() : QueueRules.surelyDead(history.deliveries(), logs);
         rules.check(history.deliveries(), logs, hasDeadLetters ? deadLetters : dropped);
-        ClusterRun.await(() -> miscounted(operator, dropped.size()));
+        BrokersRun.await(() -> miscounted(operator, dropped.size()));
     }
 
     /** A change of the leader may count a record twice, and must not forget one. */
@@ -154,7 +154,7 @@ final class QueueWorkload {
 
     private static void stop(List<Application> applications) throws InterruptedException {
         applications.forEach(Application::stop);
-        ClusterRun.await(() -> applications.stream()
+        BrokersRun.await(() -> applications.stream()
                 .filter(each -> !each.hasEnded())
                 .findFirst()
                 .map(each -> each + " does not get its answers"));

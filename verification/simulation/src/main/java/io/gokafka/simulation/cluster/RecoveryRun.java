@@ -8,13 +8,10 @@ import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.broker.datadir.RecoveryFile;
 import io.gokafka.broker.offline.Recovery;
 import io.gokafka.broker.offline.StoppedBroker;
-import io.gokafka.simulation.Runs;
-import io.gokafka.simulation.Simulation;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.kafka.Application;
-import io.gokafka.simulation.runtime.EventLoop;
-import io.gokafka.simulation.runtime.SimulatedProcess;
 import io.gokafka.simulation.runtime.Story;
+import io.gokafka.simulation.world.Scheduler;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,38 +28,23 @@ import java.util.function.Supplier;
  * and are fenced, and empty brokers take their places. The clients stay connected. The brokers are lost at a moment when the survivors have
  * every committed entry, so no record may be lost. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
-public final class RecoveryRun implements Runs {
+public final class RecoveryRun extends BrokersRun {
     private static final int LOST = 2;
     private static final Metadata OF_CLUSTER = new Metadata(List.of(), false, false);
 
-    private Supplier<String> story = () -> "";
 
     /** For the class loader. */
     public RecoveryRun() {}
 
     @Override
-    public Simulation.Result run(long seed) {
-        EventLoop loop = EventLoop.begin(seed);
-        story = loop.story()::toString;
-        Scenario scenario = Scenario.of(loop.scheduler())
-                .withThreeReplicas(3 + loop.scheduler().below(2));
-        Cluster cluster = new Cluster(scenario, ClusterRun.newFolder(), new SimulatedProcess(loop, "operator"));
-        Workload workload = new Workload(cluster);
-        try {
-            loop.run(cluster.operator(), () -> script(cluster, workload));
-        } catch (Violation | RuntimeException e) {
-            throw new Violation("seed " + seed + ": " + e.getMessage() + '\n' + scenario, e);
-        } finally {
-            cluster.machines().forEach(Machine::crash);
-            ClusterRun.delete(cluster.folder());
-        }
-        return new Simulation.Result(
-                loop.scheduler().trace().hash(), loop.scheduler().trace().count(), workload.committedTransactions());
+    Scenario scenario(Scheduler chance) {
+return Scenario.of(chance).withThreeReplicas(3 + chance.below(2));
     }
 
     @Override
-    public String trace() {
-        return story.get();
+    Plan plan(Cluster cluster) {
+        Workload workload = new Workload(cluster);
+        return new Plan(() -> script(cluster, workload), workload::committedTransactions);
     }
 
     private static void script(Cluster cluster, Workload workload) throws InterruptedException {
@@ -97,18 +79,18 @@ public final class RecoveryRun implements Runs {
         }
         awaitService(workload);
         workload.applications().forEach(Application::stop);
-        ClusterRun.await(() -> workload.applications().stream()
+        await(() -> workload.applications().stream()
                 .filter(each -> !each.hasEnded())
                 .findFirst()
                 .map(each -> each + " does not get its answers"));
         workload.check();
-        ClusterRun.await(() -> new Replicas(cluster).unevenGroup().map(group -> "replicas do not return: " + group));
+        await(() -> new Replicas(cluster).unevenGroup().map(group -> "replicas do not return: " + group));
     }
 
     /** Takes the lost brokers out of the list, and returns them. The survivors then lose their power too. */
     private static List<Machine> lose(Cluster cluster, List<Machine> survivors) throws InterruptedException {
         Thread.sleep(Duration.ofMillis(cluster.chance().between(0, 3_000)));
-        ClusterRun.await(() -> new Replicas(cluster).unevenGroup());
+        await(() -> new Replicas(cluster).unevenGroup());
         List<Machine> lost = new ArrayList<>();
         while (lost.size() < LOST) {
             lost.add(survivors.remove(cluster.chance().below(survivors.size())));
@@ -161,7 +143,7 @@ public final class RecoveryRun implements Runs {
         returning.forEach(machine -> machine.duty(Machine.Duty.MEMBER));
         returning.forEach(Machine::expectRefusal);
         returning.forEach(Machine::start);
-        ClusterRun.await(() -> {
+        await(() -> {
             if (returning.stream().anyMatch(RecoveryRun::isReady)) {
                 throw new Violation("a lost broker serves clients");
             }
@@ -179,7 +161,7 @@ public final class RecoveryRun implements Runs {
     }
 
     private static void awaitReady(List<Machine> machines) throws InterruptedException {
-        ClusterRun.await(() -> machines.stream()
+        await(() -> machines.stream()
                 .filter(machine -> !isReady(machine))
                 .findFirst()
                 .map(machine -> machine + " does not get ready"));
@@ -187,6 +169,6 @@ public final class RecoveryRun implements Runs {
 
     private static void awaitService(Workload workload) throws InterruptedException {
         Supplier<Optional<String>> unserved = workload.unservedFromNow();
-        ClusterRun.await(() -> unserved.get().map(names -> "service does not return for " + names));
+        await(() -> unserved.get().map(names -> "service does not return for " + names));
     }
 }

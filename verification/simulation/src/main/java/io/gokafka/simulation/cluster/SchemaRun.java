@@ -9,27 +9,22 @@ import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
-import io.gokafka.simulation.Runs;
-import io.gokafka.simulation.Simulation;
 import io.gokafka.simulation.invariant.Violation;
-import io.gokafka.simulation.runtime.EventLoop;
-import io.gokafka.simulation.runtime.SimulatedProcess;
+import io.gokafka.simulation.world.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
  * One run of the schema registry: clients register and delete schemas through any broker, under faults. {@link SchemaLedger} judges the
  * answers. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
-public final class SchemaRun implements Runs {
+public final class SchemaRun extends BrokersRun {
     private static final int CLIENTS = 4;
     private static final int MOST_REGISTRATIONS = 400;
     private static final int REGISTRATIONS_A_SUBJECT = 8;
 
-    private Supplier<String> story = () -> "";
     private SchemaLedger ledger = new SchemaLedger();
     private int begun;
     private boolean isRacing;
@@ -38,60 +33,37 @@ public final class SchemaRun implements Runs {
     public SchemaRun() {}
 
     @Override
-    public Simulation.Result run(long seed) {
-        EventLoop loop = EventLoop.begin(seed);
-        story = loop.story()::toString;
-        ledger = new SchemaLedger();
-        begun = 0;
-        Scenario drawn = Scenario.of(loop.scheduler());
-        Scenario scenario = drawn.withThreeReplicas(drawn.brokers());
-        Cluster cluster = new Cluster(scenario, ClusterRun.newFolder(), new SimulatedProcess(loop, "operator"));
-        try {
-            loop.run(cluster.operator(), () -> script(cluster, new Operator(cluster)));
-        } catch (Violation | RuntimeException e) {
-            throw new Violation("seed " + seed + ": " + e.getMessage() + '\n' + scenario, e);
-        } finally {
-            cluster.machines().forEach(Machine::crash);
-            ClusterRun.delete(cluster.folder());
-        }
-        return new Simulation.Result(
-                loop.scheduler().trace().hash(), loop.scheduler().trace().count(), ledger.answeredCount());
+    Scenario scenario(Scheduler chance) {
+Scenario drawn = Scenario.of(chance);
+return drawn.withThreeReplicas(drawn.brokers());
     }
 
     @Override
-    public String trace() {
-        return story.get();
+    Plan plan(Cluster cluster) {
+ledger = new SchemaLedger();
+begun = 0;
+return new Plan(() -> script(cluster, new Operator(cluster)), ledger::answeredCount);
     }
 
     private void script(Cluster cluster, Operator operator) throws InterruptedException {
-        awaitEnd("the brokers do not start", cluster.operator().start("founding", () -> {
-            for (Machine machine :
-                    cluster.machines().subList(0, cluster.scenario().brokers())) {
-                operator.addBroker(machine);
-            }
-        }));
+        awaitEnd("the brokers do not start", cluster.operator().start("founding", () -> addBrokers(cluster, operator)));
 
         isRacing = true; // the clients race for the creation of the topic too
         List<Thread> clients = IntStream.range(0, CLIENTS)
                 .mapToObj(i -> cluster.operator().start("client" + i, () -> race(cluster, operator)))
                 .toList();
-        ClusterRun.await(
+        await(
                 () -> ledger.answeredCount() > 0 ? Optional.empty() : Optional.of("no registration is answered"));
         Faults faults = new Faults(cluster, operator);
         faults.make(8);
-        ClusterRun.await(() -> faults.areOver() ? Optional.empty() : Optional.of("a fault does not end"));
+        await(() -> faults.areOver() ? Optional.empty() : Optional.of("a fault does not end"));
         isRacing = false;
         for (Thread client : clients) {
             awaitEnd("a client gets no answer", client);
         }
 
-        ClusterRun.await(() -> checkAll(operator));
-        ClusterRun.await(
-                () -> new Replicas(cluster).unevenGroup().map(group -> "replicas do not become equal: " + group));
-    }
-
-    private static void awaitEnd(String otherwise, Thread thread) throws InterruptedException {
-        ClusterRun.await(() -> thread.isAlive() ? Optional.of(otherwise) : Optional.empty());
+        await(() -> checkAll(operator));
+        awaitEqualReplicas(cluster);
     }
 
     /** All clients act at the same ticks of the clock, so their requests meet. */
