@@ -63,6 +63,7 @@ public final class BrokerProcess {
         dataDirectory(config).ifPresent(data -> {
             NewBroker.check(config, source, data);
             log.log(System.Logger.Level.INFO, "configuration: {0}; data: {1}", source, data);
+            NewBroker.adviceOnNeighbours(config, data).ifPresent(advice -> log.log(System.Logger.Level.WARNING, advice));
         });
         MemoryLimit.current().ifPresent(limit -> limit.log(Runtime.getRuntime().maxMemory()));
         Plugins plugins = Plugins.discover(Installation.current().pluginFolders(config.settings()));
@@ -75,6 +76,7 @@ public final class BrokerProcess {
         try {
             CompletableFuture.anyOf(broker.ready(), broker.terminated()).get();
             if (!broker.terminated().isDone()) {
+                adviceOnRegistry(broker.info()).ifPresent(advice -> log.log(System.Logger.Level.INFO, advice));
                 terminal.out().line(isJson ? asJson(readyLine(broker)) : readyLine(broker));
                 terminal.out().flush();
             }
@@ -102,6 +104,14 @@ public final class BrokerProcess {
         } catch (ConfigException e) {
             return Optional.empty();
         }
+    }
+
+    /** The schema registry has a port by default only under {@code gokafka cluster}. */
+    static Optional<String> adviceOnRegistry(BrokerInfo broker) {
+        return broker.endpoint(BrokerInfo.REGISTRY).isPresent()
+                ? Optional.empty()
+                : Optional.of("the schema registry has no port on this broker; for Kafka's serialisers, open one by"
+                        + " --set registry-addr=127.0.0.1:18081");
     }
 
     /** Whether a line of a broker's output says that it serves requests. */

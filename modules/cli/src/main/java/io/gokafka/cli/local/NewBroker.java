@@ -28,10 +28,7 @@ final class NewBroker {
      * @param data its data directory
      */
     static void check(LoadedConfig config, String source, Path data) {
-        boolean isMeant = config.origin(IdentityKeys.ID).isPresent()
-                || config.origin(IdentityKeys.DATA_DIR).isPresent()
-                || config.origin(IdentityKeys.JOIN_ADDR).isPresent();
-        if (isMeant || Broker.isMember(data)) {
+        if (isMeant(config) || Broker.isMember(data)) {
             return;
         }
         String id = config.settings().get(IdentityKeys.ID).value();
@@ -50,6 +47,26 @@ final class NewBroker {
                         + older.map(Path::toString).orElse("FILE") + " or GOKAFKA_CONFIG" + goOn
                         + "; for a new broker, write --id "
                         + id);
+    }
+
+    /** Advice for a broker that nobody has named, and whose data lies beside the data of others, as after {@code gokafka cluster}. */
+    static Optional<String> adviceOnNeighbours(LoadedConfig config, Path data) {
+        if (isMeant(config) || !Broker.isMember(data)) {
+            return Optional.empty();
+        }
+        List<String> all = beside(data);
+        return all.size() < 2
+                ? Optional.empty()
+                : Optional.of(data.getParent() + " has the data of " + String.join(", ", all)
+                        + ", and this command starts only " + data.getFileName()
+                        + ". A broker waits until a majority of its cluster runs. To start all brokers, press Ctrl-C"
+                        + " and run 'gokafka cluster'; for a new single broker, name another folder by --data-dir");
+    }
+
+    private static boolean isMeant(LoadedConfig config) {
+        return config.origin(IdentityKeys.ID).isPresent()
+                || config.origin(IdentityKeys.DATA_DIR).isPresent()
+                || config.origin(IdentityKeys.JOIN_ADDR).isPresent();
     }
 
     private static List<String> beside(Path data) {
