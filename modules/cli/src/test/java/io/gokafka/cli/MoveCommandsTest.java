@@ -113,7 +113,18 @@ class MoveCommandsTest {
         Shell.Result moves = run(0, "topics moves");
         assertTrue(moves.out().contains("1.0 MB of 4.0 MB  1m 30s"), moves.out());
         assertTrue(moves.err().startsWith(summary), moves.err());
-        assertTrue(run(0, "status").out().contains(summary));
+        String status = run(0, "status").out();
+        assertTrue(status.contains(summary), status);
+        assertTrue(status.contains("1 topic, 0 groups\nPartitions: 2 (internal topics included), 0 without"), status);
+    }
+
+    @Test
+    void singleBrokerShowsTheReplicasThatExist() {
+        Metadata.Partition only = new Metadata.Partition(0, Optional.of(NODE1), 1, List.of(NODE1), List.of(NODE1));
+        cluster.withTopic(new Metadata.Topic("orders", new UUID(0, 0), 3, Map.of(), List.of(only)));
+
+        assertTrue(run(0, "topics list").out().contains("1 (rises to 3 as brokers join)"));
+        assertTrue(run(0, "topics describe orders").out().contains("factor:  1 (rises to 3 as brokers join)"));
     }
 
     @Test

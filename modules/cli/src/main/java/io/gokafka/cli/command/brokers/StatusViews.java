@@ -24,8 +24,8 @@ final class StatusViews {
         DescribeStatus.Counts counts = status.counts();
         return """
                 Cluster:    %s, %d of %s up
-                Holds:      %s, %s, %s
-                Partitions: %s without a leader, %s with a missing replica
+                Holds:      %s, %s
+                Partitions: %s (internal topics included), %s without a leader, %s with a missing replica
                 Traffic:    %s records/s and %s in, %s out
                 %s
                 %s%s
@@ -36,8 +36,8 @@ final class StatusViews {
                                 .count(),
                         Amounts.plural(status.brokers().size(), "broker"),
                         Amounts.plural(counts.topics(), "topic"),
-                        Amounts.plural(counts.partitions(), "partition"),
                         Amounts.plural(counts.groups(), "group"),
+                        Amounts.count(counts.partitions()),
                         Amounts.count(counts.withoutLeader()),
                         Amounts.count(counts.underReplicated()),
                         Amounts.count(Math.round(status.rates().recordsIn())),

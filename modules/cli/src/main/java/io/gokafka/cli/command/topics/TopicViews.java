@@ -57,16 +57,24 @@ public final class TopicViews {
         topics.forEach(t -> table.row(
                 t.name(),
                 t.partitions().size(),
-                t.lowestFactor() == 0 ? (Object) t.replicationFactor() : factor(t),
+                t.lowestFactor() == 0 && isComplete(t) ? (Object) t.replicationFactor() : factor(t),
                 t.partitions().stream().filter(p -> p.leader().isEmpty()).count()));
         return table;
     }
 
-    /** The replication factor, as {@code 3} or {@code 1 to 3 (uneven)}. */
+    /** The replication factor, as {@code 3}, {@code 1 to 3 (uneven)} or {@code 1 (rises to 3 as brokers join)}. */
     static String factor(Metadata.Topic topic) {
-        return topic.lowestFactor() == 0
+        if (topic.lowestFactor() > 0) {
+            return topic.lowestFactor() + " to " + topic.replicationFactor() + " (uneven)";
+        }
+        return isComplete(topic)
                 ? Integer.toString(topic.replicationFactor())
-                : topic.lowestFactor() + " to " + topic.replicationFactor() + " (uneven)";
+                : topic.partitions().getFirst().replicas().size() + " (rises to " + topic.replicationFactor() + " as brokers join)";
+    }
+
+    /** A topic with the default replication factor has fewer replicas while the cluster has too few brokers. */
+    private static boolean isComplete(Metadata.Topic topic) {
+        return topic.partitions().isEmpty() || topic.partitions().getFirst().replicas().size() >= topic.replicationFactor();
     }
 
     static Table partitions(Whole whole) {

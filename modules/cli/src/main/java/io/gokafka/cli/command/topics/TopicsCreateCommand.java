@@ -78,7 +78,7 @@ public final class TopicsCreateCommand extends ClientCommand {
             long missing = NewTopic.withoutLeader(topic);
             String text = "created topic " + name + " with "
                     + Amounts.plural(topic.partitions().size(), "partition") + ", replication factor "
-                    + factor(topic)
+                    + TopicViews.factor(topic)
                     + (missing == 0
                             ? ""
                             : "; " + missing + " of them have no leader yet: they are still being made, or brokers are"
@@ -86,14 +86,6 @@ public final class TopicsCreateCommand extends ClientCommand {
             output.showLine(invocation.out(), text, json -> TopicViews.json(json, topic));
         }
         return ExitCode.OK;
-    }
-
-    private static String factor(Metadata.Topic topic) {
-        int made = topic.partitions().getFirst().replicas().size();
-        return made
-                + (made < topic.replicationFactor()
-                        ? " (rises to " + topic.replicationFactor() + " as brokers join)"
-                        : "");
     }
 
     /** The new topic; empty when there is one of the name, and that is as good. */

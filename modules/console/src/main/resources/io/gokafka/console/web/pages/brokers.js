@@ -41,6 +41,7 @@ const Disk = ({ total, free }) => html`<progress aria-label="Disk in use" max=${
 export const BrokerTable = ({ brokers }) => html`
   <${Table} label="Brokers" rows=${brokers} id=${broker => broker.info.id} columns=${[
     ['Broker', ({ info }) => html`<a href=${path`#/brokers/${info.id}`}>${info.id}</a>`],
+    ['Number', ({ info }) => info.number, 'right'], // Kafka's clients know a broker by this number
     ['State', ({ info }) => html`<${Badge} kind=${info.alive ? '' : 'bad'}>${info.alive ? 'up' : 'down'}${info.leaving && ', leaving'}<//>`],
     ['Rack', ({ info }) => info.rack ?? '–'],
     ['Leads', broker => count(broker.leaders), 'right'],

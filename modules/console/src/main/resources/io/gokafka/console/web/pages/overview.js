@@ -52,7 +52,7 @@ function Cluster({ attention, balance, brokers, concerns, counts, history, links
       ['Brokers up', `${up} of ${brokers.length}`, up < brokers.length],
       ['Topics', count(counts.topics)],
       ['Groups', count(counts.groups)],
-      ['Partitions', count(counts.partitions)],
+      ['Partitions, with internal', count(counts.partitions)],
       ['Without a leader', count(counts.withoutLeader), counts.withoutLeader],
       ['Replica missing', count(counts.underReplicated), counts.underReplicated],
     ]} />
