@@ -25,7 +25,16 @@ final class FileParser {
     }
 
     static ParsedFile parse(String text) {
-        return new FileParser(text).file();
+        try {
+            return new FileParser(text).file();
+        } catch (SchemaException.InvalidSchema e) {
+            // As in protoc, only LF ends a comment.
+            if (text.contains("//") && text.contains("\r") && !text.strip().contains("\n")) {
+                throw new SchemaException.InvalidSchema("the lines end with CR alone, so the first // comment"
+                        + " takes the rest of the text; convert the line ends to LF or CR LF");
+            }
+            throw e;
+        }
     }
 
     /** The text as {@link Spelling} changes it. */
