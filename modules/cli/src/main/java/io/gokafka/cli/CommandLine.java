@@ -2,12 +2,12 @@ package io.gokafka.cli;
 
 import io.gokafka.cli.args.Binder;
 import io.gokafka.cli.args.Plain;
-import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.CommandSpec;
 import io.gokafka.cli.command.Commands;
+import io.gokafka.cli.command.Help;
+import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.CommonOptions;
 import io.gokafka.cli.command.shared.Connector;
-import io.gokafka.cli.command.Help;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.MajorityHint;
 import io.gokafka.cli.error.ErrorReport;

@@ -53,7 +53,8 @@ public final class Binder {
      */
     public List<String> bind(String command, List<String> words, Supplier<FlagAliases> aliases) {
         boolean ofOurs = words.stream()
-                .allMatch(word -> !ParsedArguments.isFlag(word) || ParsedArguments.find(word, flags).isPresent());
+                .allMatch(word -> !ParsedArguments.isFlag(word)
+                        || ParsedArguments.find(word, flags).isPresent());
         FlagAliases.Translation ours = (ofOurs ? FlagAliases.NONE : aliases.get()).translate(words, flags);
         ParsedArguments sorted = ParsedArguments.sort(command, ours.words(), flags);
         List<String> shielded = new ArrayList<>();

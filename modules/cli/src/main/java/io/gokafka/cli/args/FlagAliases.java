@@ -51,7 +51,8 @@ public final class FlagAliases {
         }
         String name = isGlued(word) ? word.substring(0, 2) : word.split("=", 2)[0];
         FlagAlias exact = table.get(name);
-        return Optional.ofNullable(exact == null && name.length() > 2 ? table.get(ParsedArguments.normalised(word)) : exact);
+        return Optional.ofNullable(
+                exact == null && name.length() > 2 ? table.get(ParsedArguments.normalised(word)) : exact);
     }
 
     /** As {@code -n5}; but {@code -test} is a slip, and no topic. */
@@ -79,7 +80,8 @@ public final class FlagAliases {
                     ours.addAll(words.subList(next - 1, words.size()));
                     return;
                 }
-                Optional<Flag> flag = ParsedArguments.isFlag(word) ? ParsedArguments.find(word, known) : Optional.empty();
+                Optional<Flag> flag =
+                        ParsedArguments.isFlag(word) ? ParsedArguments.find(word, known) : Optional.empty();
                 Optional<FlagAlias> alias = flag.isPresent() ? Optional.empty() : find(word);
                 if (alias.isPresent()) {
                     replace(word, alias.get());

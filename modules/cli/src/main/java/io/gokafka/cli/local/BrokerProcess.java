@@ -63,7 +63,8 @@ public final class BrokerProcess {
         dataDirectory(config).ifPresent(data -> {
             NewBroker.check(config, source, data);
             log.log(System.Logger.Level.INFO, "configuration: {0}; data: {1}", source, data);
-            NewBroker.adviceOnNeighbours(config, data).ifPresent(advice -> log.log(System.Logger.Level.WARNING, advice));
+            NewBroker.adviceOnNeighbours(config, data)
+                    .ifPresent(advice -> log.log(System.Logger.Level.WARNING, advice));
         });
         MemoryLimit.current().ifPresent(limit -> limit.log(Runtime.getRuntime().maxMemory()));
         Plugins plugins = Plugins.discover(Installation.current().pluginFolders(config.settings()));

@@ -54,13 +54,18 @@ abstract class BrokersRun implements Runs {
         try {
             loop.run(cluster.operator(), plan.script());
         } catch (Violation | RuntimeException e) {
-            throw new Violation("seed " + seed + ": " + e.getMessage() + '\n' + scenario + plan.state().get(), e);
+            throw new Violation(
+                    "seed " + seed + ": " + e.getMessage() + '\n' + scenario
+                            + plan.state().get(),
+                    e);
         } finally {
             cluster.machines().forEach(Machine::crash);
             delete(cluster.folder());
         }
         return new Simulation.Result(
-                loop.scheduler().trace().hash(), loop.scheduler().trace().count(), plan.work().getAsLong());
+                loop.scheduler().trace().hash(),
+                loop.scheduler().trace().count(),
+                plan.work().getAsLong());
     }
 
     @Override

@@ -17,13 +17,12 @@ import java.util.stream.Stream;
 public final class ClusterRun extends BrokersRun {
     private static final int FAULTS = 10;
 
-
     /** For the class loader. */
     public ClusterRun() {}
 
     @Override
     Scenario scenario(Scheduler chance) {
-return Scenario.of(chance);
+        return Scenario.of(chance);
     }
 
     @Override
@@ -85,5 +84,4 @@ return Scenario.of(chance);
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }
-
 }

@@ -24,23 +24,22 @@ public sealed class FoundingRun extends BrokersRun permits MistakeRun {
     static final TopicPartition EVENTS = new TopicPartition("events", 0);
     private static final int LOSSES = 2;
 
-
     /** For the class loader. */
     public FoundingRun() {}
 
     @Override
     Scenario scenario(Scheduler chance) {
-return Scenario.of(chance).withThreeReplicas(chance.below(3) == 0 ? 5 : 3);
+        return Scenario.of(chance).withThreeReplicas(chance.below(3) == 0 ? 5 : 3);
     }
 
     @Override
     Plan plan(Cluster cluster) {
-cluster.onConsensusStart(new OneCluster(cluster)::check);
+        cluster.onConsensusStart(new OneCluster(cluster)::check);
         ClientHistory history = new ClientHistory();
         IdempotentWriter writer =
                 new IdempotentWriter("writer", Library.JAVA, cluster.newClientNode(), history, EVENTS);
         long[] written = {0};
-return new Plan(() -> written[0] = script(cluster, writer, history), () -> written[0]);
+        return new Plan(() -> written[0] = script(cluster, writer, history), () -> written[0]);
     }
 
     /** Returns how many records the cluster has at the end. */

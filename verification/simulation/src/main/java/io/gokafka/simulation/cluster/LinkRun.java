@@ -44,14 +44,14 @@ public final class LinkRun extends BrokersRun {
 
     @Override
     Scenario scenario(Scheduler chance) {
-Scenario drawn = Scenario.of(chance);
-return drawn.with(drawn.brokers(), Map.of("share-topic-partitions", "2", "link-sync-interval", "500ms"));
+        Scenario drawn = Scenario.of(chance);
+        return drawn.with(drawn.brokers(), Map.of("share-topic-partitions", "2", "link-sync-interval", "500ms"));
     }
 
     @Override
     Plan plan(Cluster cluster) {
-copiedBatches = 0;
-return new Plan(() -> script(cluster, new Operator(cluster)), () -> copiedBatches);
+        copiedBatches = 0;
+        return new Plan(() -> script(cluster, new Operator(cluster)), () -> copiedBatches);
     }
 
     private void script(Cluster cluster, Operator operator) throws InterruptedException {

@@ -17,13 +17,12 @@ public final class QueueRun extends BrokersRun {
     private static final Faults.Aim AIM = new Faults.Aim(
             List.of(ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE, ApiKeys.SHARE_ACKNOWLEDGE), Duration.ofMillis(800));
 
-
     /** For the class loader. */
     public QueueRun() {}
 
     @Override
     Scenario scenario(Scheduler chance) {
-return Scenario.of(chance)
+        return Scenario.of(chance)
                 .with(
                         chance.below(4) == 0 ? 4 : 3,
                         Map.of(
@@ -45,8 +44,8 @@ return Scenario.of(chance)
 
     @Override
     Plan plan(Cluster cluster) {
-QueueWorkload workload = new QueueWorkload(cluster);
-return new Plan(() -> script(cluster, workload), workload::accepted, () -> "\n" + workload);
+        QueueWorkload workload = new QueueWorkload(cluster);
+        return new Plan(() -> script(cluster, workload), workload::accepted, () -> "\n" + workload);
     }
 
     private static void script(Cluster cluster, QueueWorkload workload) throws InterruptedException {

@@ -32,13 +32,12 @@ public final class RecoveryRun extends BrokersRun {
     private static final int LOST = 2;
     private static final Metadata OF_CLUSTER = new Metadata(List.of(), false, false);
 
-
     /** For the class loader. */
     public RecoveryRun() {}
 
     @Override
     Scenario scenario(Scheduler chance) {
-return Scenario.of(chance).withThreeReplicas(3 + chance.below(2));
+        return Scenario.of(chance).withThreeReplicas(3 + chance.below(2));
     }
 
     @Override

@@ -34,15 +34,15 @@ public final class SchemaRun extends BrokersRun {
 
     @Override
     Scenario scenario(Scheduler chance) {
-Scenario drawn = Scenario.of(chance);
-return drawn.withThreeReplicas(drawn.brokers());
+        Scenario drawn = Scenario.of(chance);
+        return drawn.withThreeReplicas(drawn.brokers());
     }
 
     @Override
     Plan plan(Cluster cluster) {
-ledger = new SchemaLedger();
-begun = 0;
-return new Plan(() -> script(cluster, new Operator(cluster)), ledger::answeredCount);
+        ledger = new SchemaLedger();
+        begun = 0;
+        return new Plan(() -> script(cluster, new Operator(cluster)), ledger::answeredCount);
     }
 
     private void script(Cluster cluster, Operator operator) throws InterruptedException {
@@ -52,8 +52,7 @@ return new Plan(() -> script(cluster, new Operator(cluster)), ledger::answeredCo
         List<Thread> clients = IntStream.range(0, CLIENTS)
                 .mapToObj(i -> cluster.operator().start("client" + i, () -> race(cluster, operator)))
                 .toList();
-        await(
-                () -> ledger.answeredCount() > 0 ? Optional.empty() : Optional.of("no registration is answered"));
+        await(() -> ledger.answeredCount() > 0 ? Optional.empty() : Optional.of("no registration is answered"));
         Faults faults = new Faults(cluster, operator);
         faults.make(8);
         await(() -> faults.areOver() ? Optional.empty() : Optional.of("a fault does not end"));

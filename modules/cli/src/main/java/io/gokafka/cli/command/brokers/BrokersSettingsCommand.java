@@ -19,9 +19,7 @@ public final class BrokersSettingsCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation)) {
             List<DescribeConfig.Entry> settings = client.brokers().settings(broker);
             output.show(
-                    invocation.out(),
-                    () -> SettingViews.table(settings),
-                    json -> SettingViews.json(json, settings));
+                    invocation.out(), () -> SettingViews.table(settings), json -> SettingViews.json(json, settings));
         }
         return ExitCode.OK;
     }

@@ -16,9 +16,7 @@ public final class GroupsSettingsCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation)) {
             List<DescribeConfig.Entry> settings = client.groups().settings(name);
             output.show(
-                    invocation.out(),
-                    () -> SettingViews.table(settings),
-                    json -> SettingViews.json(json, settings));
+                    invocation.out(), () -> SettingViews.table(settings), json -> SettingViews.json(json, settings));
         }
         return ExitCode.OK;
     }

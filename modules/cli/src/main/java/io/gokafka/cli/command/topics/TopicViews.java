@@ -69,12 +69,14 @@ public final class TopicViews {
         }
         return isComplete(topic)
                 ? Integer.toString(topic.replicationFactor())
-                : topic.partitions().getFirst().replicas().size() + " (rises to " + topic.replicationFactor() + " as brokers join)";
+                : topic.partitions().getFirst().replicas().size() + " (rises to " + topic.replicationFactor()
+                        + " as brokers join)";
     }
 
     /** A topic with the default replication factor has fewer replicas while the cluster has too few brokers. */
     private static boolean isComplete(Metadata.Topic topic) {
-        return topic.partitions().isEmpty() || topic.partitions().getFirst().replicas().size() >= topic.replicationFactor();
+        return topic.partitions().isEmpty()
+                || topic.partitions().getFirst().replicas().size() >= topic.replicationFactor();
     }
 
     static Table partitions(Whole whole) {

@@ -97,7 +97,9 @@ public final class TopicsAlterCommand extends ClientCommand {
     private List<Change> changes() {
         List<Change> changes = settings.changesIfAny();
         for (String key : settings.deleted()) {
-            if (changes.stream().anyMatch(change -> change.operation() == Operation.SET && change.name().equals(key))) {
+            if (changes.stream()
+                    .anyMatch(change ->
+                            change.operation() == Operation.SET && change.name().equals(key))) {
                 throw CliException.usage("'" + key + "' is both set by --config and deleted by --delete-config");
             }
         }

@@ -15,7 +15,8 @@ public final class TopicsSettingsCommand extends ClientCommand {
         String name = TopicOptions.name(invocation);
         try (GokafkaClient client = connection.connect(invocation)) {
             List<DescribeConfig.Entry> settings = client.topics().settings(name);
-            output.show(invocation.out(), () -> SettingViews.table(settings), json -> SettingViews.json(json, settings));
+            output.show(
+                    invocation.out(), () -> SettingViews.table(settings), json -> SettingViews.json(json, settings));
         }
         return ExitCode.OK;
     }

@@ -18,7 +18,8 @@ final class LineEndsTest {
     void commentThatCarriageReturnsDoNotEndIsRefusedWithTheRemedy(String commented) {
         String text = PLAIN.replace(commented, "// a comment\n" + commented).replace('\n', '\r');
 
-        String message = String.valueOf(assertThrows(SchemaException.InvalidSchema.class, () -> proto(text)).getMessage());
+        String message = String.valueOf(assertThrows(SchemaException.InvalidSchema.class, () -> proto(text))
+                .getMessage());
 
         assertTrue(message.contains("convert the line ends to LF or CR LF"), message);
     }

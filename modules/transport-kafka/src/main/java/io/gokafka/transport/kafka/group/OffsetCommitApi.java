@@ -47,8 +47,8 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
-        Optional<CommitOffsets.Member> member =
-                WantedOffsets.member(request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
+        Optional<CommitOffsets.Member> member = WantedOffsets.member(
+                request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
         CommitOffsets commit = new CommitOffsets(request.groupId(), member, wanted.offsets());
         return wanted.commit(requests, commit, call, code -> error(code, call.version()), response);
     }

@@ -45,8 +45,8 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
-        Optional<CommitOffsets.Member> member =
-                WantedOffsets.member(request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
+        Optional<CommitOffsets.Member> member = WantedOffsets.member(
+                request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
         CommitOffsets commit = new CommitOffsets(
                 request.groupId(),
                 member,
@@ -54,7 +54,8 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
                 Optional.of(new CommitOffsets.InTransaction(
                         new TransactionRef(request.transactionalId(), call.version() >= JOINS),
                         new ProducerIdentity(request.producerId(), request.producerEpoch()))));
-        return wanted.commit(requests, commit, call, code -> GroupErrors.ofTransactionalCommit(code, call.version()), response);
+        return wanted.commit(
+                requests, commit, call, code -> GroupErrors.ofTransactionalCommit(code, call.version()), response);
     }
 
     private TxnOffsetCommitResponseTopic add(TxnOffsetCommitRequestTopic topic, WantedOffsets wanted, Call call) {
