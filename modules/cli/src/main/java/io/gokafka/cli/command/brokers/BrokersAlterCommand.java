@@ -56,7 +56,7 @@ public final class BrokersAlterCommand extends ClientCommand {
         if (change.operation() == Operation.SET
                 && setting.filter(each -> each.documentation().startsWith(DescribeConfig.Entry.NO_EFFECT))
                         .isPresent()) {
-            invocation.terminal().err().println("warning: " + change.name() + " has no effect in gokafka");
+            invocation.err().println("warning: " + change.name() + " has no effect in gokafka");
         }
     }
 }

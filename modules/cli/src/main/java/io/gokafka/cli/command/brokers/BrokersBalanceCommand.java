@@ -124,8 +124,8 @@ public final class BrokersBalanceCommand extends ClientCommand {
                         + state.drained().getFirst() + " --cancel'");
             }
             if (looks % REPORT.dividedBy(LOOK) == 0) {
-                invocation.terminal().err().println(BalanceViews.summary(state));
-                state.attention().forEach(invocation.terminal().err()::println);
+                invocation.err().println(BalanceViews.summary(state));
+                state.attention().forEach(invocation.err()::println);
             }
             Thread.sleep(LOOK);
         }

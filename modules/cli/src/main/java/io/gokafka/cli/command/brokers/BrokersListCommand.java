@@ -38,14 +38,12 @@ public final class BrokersListCommand extends ClientCommand {
                 brokers.stream().filter(broker -> !broker.openPorts().isEmpty()).toList();
         invocation.out().flush();
         open.forEach(broker -> invocation
-                .terminal()
                 .err()
                 .println(Texts.printable("warning: " + broker.info().id()
                         + " is open to everyone who reaches it, without TLS or a login: "
                         + String.join(", ", broker.openPorts()))));
         if (!open.isEmpty()) {
             invocation
-                    .terminal()
                     .err()
                     .println("Secure the cluster by: gokafka secure init --hosts HOST,...  (see docs/security.md)");
         }
@@ -54,7 +52,6 @@ public final class BrokersListCommand extends ClientCommand {
     private static void noteHold(Invocation invocation, FeatureLevels levels) {
         if (!levels.holders().isEmpty()) {
             invocation
-                    .terminal()
                     .err()
                     .println("note: hold-feature-level is set on " + String.join(", ", levels.holders())
                             + ", so only 'gokafka brokers raise-level' raises the feature level"

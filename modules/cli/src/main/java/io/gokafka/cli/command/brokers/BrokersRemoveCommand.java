@@ -35,7 +35,7 @@ public final class BrokersRemoveCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation, PATIENCE);
                 MoveProgress progress = new MoveProgress(client, invocation.terminal(), _ -> true)) {
             MajorityHint.of(client.brokers().cluster())
-                    .ifPresent(why -> invocation.terminal().err().println("warning: the removal waits: " + why));
+                    .ifPresent(why -> invocation.err().println("warning: the removal waits: " + why));
             removeWhileMoving(client, id, progress);
         }
         output.showLine(

@@ -40,7 +40,7 @@ public final class StatusCommand extends ClientCommand {
         try {
             show(invocation.out(), client.brokers().status());
         } catch (OperationTimeoutException e) {
-            invocation.terminal().err().println("gokafka: no broker answers; trying again");
+            invocation.err().println("gokafka: no broker answers; trying again");
         }
     }
 

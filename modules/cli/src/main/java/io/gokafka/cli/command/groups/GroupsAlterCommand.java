@@ -37,7 +37,6 @@ public final class GroupsAlterCommand extends ClientCommand {
         String topic = change.value().orElse("").strip();
         if (change.name().equals(DEAD_LETTER_TOPIC) && !topic.isEmpty() && !topic.startsWith(USUAL_PREFIX)) {
             invocation
-                    .terminal()
                     .err()
                     .println(
                             "warning: dead-letter topic '" + topic + "' does not begin with '" + USUAL_PREFIX

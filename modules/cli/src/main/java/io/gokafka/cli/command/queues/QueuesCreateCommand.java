@@ -76,7 +76,7 @@ public final class QueuesCreateCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation, Duration.ofSeconds(30))) {
             QueueSetup.Result queue = new QueueSetup(client, name)
                     .run(Optional.ofNullable(topic), Optional.ofNullable(partitions), given);
-            queue.warnings().forEach(warning -> invocation.terminal().err().println("warning: " + warning));
+            queue.warnings().forEach(warning -> invocation.err().println("warning: " + warning));
             output.showLine(
                     invocation.out(),
                     text(name, queue),

@@ -97,10 +97,8 @@ public final class ConsumeCommand extends ClientCommand {
         checkQueue(target, start);
         LateClient late = new LateClient(connection, invocation, Duration.ofSeconds(30));
         RecordDecoder decoder = new RecordDecoder(late::codec);
-        Predicate<Record> wanted = filter.wanted(
-                group != null,
-                decode ? Optional.of(decoder) : Optional.empty(),
-                invocation.terminal().err());
+        Predicate<Record> wanted =
+                filter.wanted(group != null, decode ? Optional.of(decoder) : Optional.empty(), invocation.err());
         List<OffsetRange> ranges =
                 filter.ranges(start.isPresent() || target.partition().isPresent(), group != null, follow);
         RecordSink sink = sink(invocation, decoder);

@@ -100,7 +100,6 @@ final class QueueReading {
                 .toList();
         if (!doubtful.isEmpty()) {
             invocation
-                    .terminal()
                     .err()
                     .println("gokafka: " + Amounts.plural(doubtful.size(), "record")
                             + " may be delivered again, as the acknowledgement was not confirmed: "

@@ -89,10 +89,7 @@ public final class SchemasImportCommand extends ClientCommand {
 
     private void tellStopped(Invocation invocation) {
         if (!dryRun) {
-            invocation
-                    .terminal()
-                    .err()
-                    .println("gokafka: stopped; subjects stay in mode IMPORT until the command is run again");
+            invocation.err().println("gokafka: stopped; subjects stay in mode IMPORT until the command is run again");
         }
     }
 

@@ -101,11 +101,8 @@ public final class ClusterCommand implements Command {
         List<Node> nodes = withRegistry(nodes(common.get(PluginKeys.TRANSPORTS).contains("kafka")), common);
         Path launcher = Launcher.find();
         Ports.check(nodes);
-        LocalCluster cluster = new LocalCluster(
-                launcher,
-                nodes,
-                further(invocation.terminal(), common),
-                invocation.terminal().err());
+        LocalCluster cluster =
+                new LocalCluster(launcher, nodes, further(invocation.terminal(), common), invocation.err());
         invocation.stop().onStop(cluster::stop, Duration.ofSeconds(5));
         try {
             cluster.start();

@@ -109,7 +109,7 @@ public final class ConnectionOptions {
                 config.security().isPresent(),
                 timeout(),
                 time,
-                note -> invocation.terminal().err().println("gokafka: " + Texts.printable(note)));
+                note -> invocation.err().println("gokafka: " + Texts.printable(note)));
         try {
             return invocation.connector().awaitBroker(search);
         } catch (InterruptedException e) {

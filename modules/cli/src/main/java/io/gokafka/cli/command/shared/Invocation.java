@@ -4,6 +4,7 @@ import io.gokafka.cli.args.Plain;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.StopSignal;
 import io.gokafka.cli.io.Terminal;
+import java.io.PrintStream;
 
 /**
  * What a command runs with.
@@ -17,5 +18,10 @@ public record Invocation(Terminal terminal, Plain plain, Connector connector, St
     /** Standard output. */
     public Output out() {
         return terminal.out();
+    }
+
+    /** Standard error, for warnings and progress. */
+    public PrintStream err() {
+        return terminal.err();
     }
 }

@@ -53,7 +53,7 @@ public final class StorageConvertCommand implements Command {
         if (target.equals(from)) {
             throw CliException.usage("--from and --to are both '" + target + "'; there is nothing to convert");
         }
-        Progress progress = new Progress(invocation.terminal().err(), Terminal.errorIsScreen(), System::nanoTime);
+        Progress progress = new Progress(invocation.err(), Terminal.errorIsScreen(), System::nanoTime);
         try (StoppedBroker broker = StoppedBroker.toChange(StorageOptions.directory(invocation))) {
             StorageProvider toProvider = storage.provider(invocation, target);
             long total = Folders.size(broker.storageFolder());

@@ -64,7 +64,7 @@ public final class StorageSetAsideCommand implements Command {
             read(invocation, directory, folder, named(read, items));
         } else if (restore != null) {
             Rejoin.undo(directory, named(restore, items).path());
-            invocation.terminal().err().println("restored " + restore);
+            invocation.err().println("restored " + restore);
         } else if (delete != null) {
             (delete.equals("all") ? items : List.of(named(delete, items)))
                     .forEach(item -> delete(invocation, folder, item));
@@ -104,7 +104,6 @@ public final class StorageSetAsideCommand implements Command {
     private static void delete(Invocation invocation, SetAsideFolder folder, Item item) {
         folder.delete(item);
         invocation
-                .terminal()
                 .err()
                 .println(
                         item.kind() == Kind.ORPHAN

@@ -67,7 +67,7 @@ public final class TopicsCreateCommand extends ClientCommand {
                             + " --replication-factor must not");
         }
         try (GokafkaClient client = connection.connect(invocation)) {
-            NewTopic waiting = new NewTopic(client, invocation.terminal().err(), connection.timeout());
+            NewTopic waiting = new NewTopic(client, invocation.err(), connection.timeout());
             Optional<Metadata.Topic> created = create(client, name, places, settings);
             if (created.isEmpty()) {
                 Metadata.Topic there = client.topics().describe(name);

@@ -38,7 +38,6 @@ public final class TopicsDescribeCommand extends ClientCommand {
             warnOfRacks(invocation, topic, new Racks(client.brokers().list()));
             if (topic.lowestFactor() > 0) {
                 invocation
-                        .terminal()
                         .err()
                         .println(
                                 "warning: the partitions have different replication factors; see 'gokafka topics alter "
@@ -53,7 +52,6 @@ public final class TopicsDescribeCommand extends ClientCommand {
         Metadata.Result cluster = client.brokers().cluster();
         if (cluster.metadataLeader().isEmpty()) {
             invocation
-                    .terminal()
                     .err()
                     .println("warning: moves are not shown, because "
                             + MajorityHint.of(cluster).orElse("the cluster's metadata has no leader"));
@@ -69,7 +67,6 @@ public final class TopicsDescribeCommand extends ClientCommand {
         topic.partitions()
                 .forEach(each -> racks.problem(each.replicas())
                         .ifPresent(problem -> invocation
-                                .terminal()
                                 .err()
                                 .println(Texts.printable("warning: partition " + each.partition() + ": " + problem
                                         + "; see 'gokafka topics move'"))));

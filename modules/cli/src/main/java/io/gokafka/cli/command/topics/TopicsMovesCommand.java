@@ -31,7 +31,7 @@ public final class TopicsMovesCommand extends ClientCommand {
             output.show(invocation.out(), () -> table(moves, progress), json -> json(json, moves, progress));
             if (!output.isJson() && status.isPresent()) {
                 invocation.out().flush();
-                invocation.terminal().err().println(MoveViews.summary(status.get()));
+                invocation.err().println(MoveViews.summary(status.get()));
             }
         }
         return ExitCode.OK;
