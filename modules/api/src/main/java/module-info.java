@@ -2,18 +2,32 @@
  * The values and service-provider interfaces of gokafka. A plugin author needs this module and nothing else; it has no
  * third-party dependency.
  *
+ * <p><b>Contracts for plugins.</b> A plugin implements these interfaces.
+ *
  * <ul>
- *   <li>{@code io.gokafka.api}: names and addresses that everything shares;
- *   <li>{@code io.gokafka.api.record}: the record batch, the unit of storage, replication and transport, and the SPI of its codecs;
- *   <li>{@code io.gokafka.api.memory}: the budgets of the heap;
- *   <li>{@code io.gokafka.api.config}: typed settings of plugins;
- *   <li>{@code io.gokafka.api.storage}: the storage SPI, and in {@code support} what storages have in common;
- *   <li>{@code io.gokafka.api.consensus}: the consensus SPI;
- *   <li>{@code io.gokafka.api.transport}: the transport SPI, both ends of a connection;
- *   <li>{@code io.gokafka.api.source}: the SPI of the clusters that links copy from;
- *   <li>{@code io.gokafka.api.schema}: the SPI of schema formats;
- *   <li>{@code io.gokafka.api.security}: users, rights and quotas, and {@code io.gokafka.api.tls}: TLS for plugins;
- *   <li>{@code io.gokafka.api.request}: what a transport asks of a broker, and the answers.
+ *   <li>{@code storage}: logs, votes and snapshots on disk;
+ *   <li>{@code consensus}: groups of replicas that agree on one log;
+ *   <li>{@code transport}: a network protocol, at both ends of a connection;
+ *   <li>{@code source}: the clusters that links copy from;
+ *   <li>{@code schema}: schema formats.
+ * </ul>
+ *
+ * <p><b>The model of requests.</b> Clients, transports and the broker exchange these values.
+ *
+ * <ul>
+ *   <li>{@code io.gokafka.api} itself: names and addresses;
+ *   <li>{@code request}: what a transport asks of a broker, and the answers;
+ *   <li>{@code record}: the record batch, with one contract for plugins, {@code RecordCodec};
+ *   <li>{@code security}: users, rights and quotas, with machinery that guards a transport's port.
+ * </ul>
+ *
+ * <p><b>Shared machinery.</b> Plugins and the broker call this code.
+ *
+ * <ul>
+ *   <li>{@code config}: typed settings;
+ *   <li>{@code memory}: the budgets of the heap;
+ *   <li>{@code tls}: keys, contexts and blocking connections;
+ *   <li>{@code storage.support}: what storages have in common.
  * </ul>
  */
 module io.gokafka.api {

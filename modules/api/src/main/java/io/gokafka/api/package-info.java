@@ -1,4 +1,4 @@
-/** Names and addresses shared by every module. */
+/** Part of the model of requests: names and addresses shared by every module. */
 @NullMarked
 package io.gokafka.api;
 

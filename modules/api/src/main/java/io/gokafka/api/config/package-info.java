@@ -1,4 +1,4 @@
-/** Typed configuration keys; each plugin declares its own. */
+/** Shared machinery: typed configuration keys; each plugin declares its own. */
 @NullMarked
 package io.gokafka.api.config;
 

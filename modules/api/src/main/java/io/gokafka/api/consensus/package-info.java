@@ -1,4 +1,4 @@
-/** The consensus SPI: groups of replicas that agree on one log. */
+/** A contract for plugins: consensus, by groups of replicas that agree on one log. */
 @NullMarked
 package io.gokafka.api.consensus;
 

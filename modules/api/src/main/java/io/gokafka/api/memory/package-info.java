@@ -1,4 +1,7 @@
-/** The account of a broker's heap: the budgets from which the kernel, the features and the plugins take their buffers. */
+/**
+ * Shared machinery: the account of a broker's heap, with the budgets from which the kernel, the features and the plugins take their
+ * buffers.
+ */
 @NullMarked
 package io.gokafka.api.memory;
 

@@ -1,4 +1,4 @@
-/** The requests that a broker answers, as values, whatever the protocol that carried them. */
+/** The model of requests: the requests that a broker answers, as values, whatever the protocol that carried them. */
 @NullMarked
 package io.gokafka.api.request;
 

@@ -1,5 +1,5 @@
 /**
- * The SPI of schema formats, such as Avro, Protobuf and JSON Schema.
+ * A contract for plugins: schema formats, such as Avro, Protobuf and JSON Schema.
  *
  * <p>{@link io.gokafka.api.schema.SchemaFormats} finds a {@link io.gokafka.api.schema.SchemaFormat} by name. The format parses a text into
  * a {@link io.gokafka.api.schema.ParsedSchema}, which compares itself with an earlier version, and converts records to and from JSON.

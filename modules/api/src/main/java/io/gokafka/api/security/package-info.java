@@ -1,6 +1,9 @@
 /**
- * Users, rights, quotas and TLS: the values that requests carry, and {@link io.gokafka.api.security.Security}, which the broker gives to
- * its transports. The broker decides; a transport only carries logins and encrypts.
+ * Part of the model of requests: users, rights, quotas and TLS. Here are the values that requests carry, and
+ * {@link io.gokafka.api.security.Security}, which the broker gives to its transports. The broker decides; a transport only carries logins
+ * and encrypts.
+ *
+ * <p>{@code PortGuard}, {@code FairQueue}, {@code CpuThreads} and {@code ThrottledRequests} are shared machinery for transports.
  */
 @NullMarked
 package io.gokafka.api.security;

@@ -1,4 +1,4 @@
-/** The storage SPI: a log, a vote and a snapshot for each replica. */
+/** A contract for plugins: storage, with a log, a vote and a snapshot for each replica. */
 @NullMarked
 package io.gokafka.api.storage;
 

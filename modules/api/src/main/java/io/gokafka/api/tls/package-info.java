@@ -1,4 +1,6 @@
-/** TLS with the JDK's implementation, for plugins and clients: files of keys, contexts, and blocking connections. */
+/**
+ * Shared machinery: TLS with the JDK's implementation, for plugins and clients. Here are files of keys, contexts, and blocking connections.
+ */
 @NullMarked
 package io.gokafka.api.tls;
 

@@ -1,4 +1,4 @@
-/** The transport SPI: a network protocol in front of a broker, and the client's end of it. */
+/** A contract for plugins: a transport, which is a network protocol in front of a broker, and the client's end of it. */
 @NullMarked
 package io.gokafka.api.transport;
 
