@@ -2,14 +2,14 @@ package io.gokafka.cli;
 
 import io.gokafka.cli.args.Binder;
 import io.gokafka.cli.args.Plain;
-import io.gokafka.cli.command.Command;
 import io.gokafka.cli.command.CommandSpec;
 import io.gokafka.cli.command.Commands;
-import io.gokafka.cli.command.CommonOptions;
-import io.gokafka.cli.command.Connector;
 import io.gokafka.cli.command.Help;
-import io.gokafka.cli.command.Invocation;
-import io.gokafka.cli.command.MajorityHint;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.CommonOptions;
+import io.gokafka.cli.command.shared.Connector;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.MajorityHint;
 import io.gokafka.cli.error.ErrorReport;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.BrokenPipeException;
@@ -68,7 +68,7 @@ final class CommandLine {
         int nameWords = spec.name().split(" ").length;
         Binder binder = new Binder(command, common);
         List<String> plain = binder.bind(
-                spec.name(), words.subList(nameWords, words.size()), () -> Commands.habits(spec, binder.flags()));
+                spec.name(), words.subList(nameWords, words.size()), () -> Commands.aliases(spec, binder.flags()));
         if (common.help()) {
             terminal.out().text(Help.of(spec));
             return ExitCode.OK;

@@ -1,8 +1,93 @@
 package io.gokafka.cli.command;
 
 import io.gokafka.cli.args.Flag;
-import io.gokafka.cli.args.Habits;
+import io.gokafka.cli.args.FlagAliases;
 import io.gokafka.cli.args.Suggestions;
+import io.gokafka.cli.command.brokers.BrokersAlterCommand;
+import io.gokafka.cli.command.brokers.BrokersBalanceCommand;
+import io.gokafka.cli.command.brokers.BrokersDescribeCommand;
+import io.gokafka.cli.command.brokers.BrokersDrainCommand;
+import io.gokafka.cli.command.brokers.BrokersListCommand;
+import io.gokafka.cli.command.brokers.BrokersLogLevelCommand;
+import io.gokafka.cli.command.brokers.BrokersLogsCommand;
+import io.gokafka.cli.command.brokers.BrokersRaiseLevelCommand;
+import io.gokafka.cli.command.brokers.BrokersRemoveCommand;
+import io.gokafka.cli.command.brokers.BrokersSettingsCommand;
+import io.gokafka.cli.command.brokers.BrokersThrottleCommand;
+import io.gokafka.cli.command.brokers.StatusCommand;
+import io.gokafka.cli.command.groups.GroupsAlterCommand;
+import io.gokafka.cli.command.groups.GroupsDeleteCommand;
+import io.gokafka.cli.command.groups.GroupsDeleteOffsetsCommand;
+import io.gokafka.cli.command.groups.GroupsDescribeCommand;
+import io.gokafka.cli.command.groups.GroupsListCommand;
+import io.gokafka.cli.command.groups.GroupsRedriveCommand;
+import io.gokafka.cli.command.groups.GroupsRemoveMemberCommand;
+import io.gokafka.cli.command.groups.GroupsResetCommand;
+import io.gokafka.cli.command.groups.GroupsSettingsCommand;
+import io.gokafka.cli.command.links.LinksAlterCommand;
+import io.gokafka.cli.command.links.LinksCheckCommand;
+import io.gokafka.cli.command.links.LinksCreateCommand;
+import io.gokafka.cli.command.links.LinksDeleteCommand;
+import io.gokafka.cli.command.links.LinksListCommand;
+import io.gokafka.cli.command.links.LinksPauseCommand;
+import io.gokafka.cli.command.links.LinksPromoteCommand;
+import io.gokafka.cli.command.links.LinksResumeCommand;
+import io.gokafka.cli.command.links.LinksStatusCommand;
+import io.gokafka.cli.command.links.LinksVerifyCommand;
+import io.gokafka.cli.command.queues.QueuesCreateCommand;
+import io.gokafka.cli.command.queues.QueuesDescribeCommand;
+import io.gokafka.cli.command.queues.QueuesListCommand;
+import io.gokafka.cli.command.records.ConsumeCommand;
+import io.gokafka.cli.command.records.ProduceCommand;
+import io.gokafka.cli.command.schemas.SchemasCheckCommand;
+import io.gokafka.cli.command.schemas.SchemasDeleteCommand;
+import io.gokafka.cli.command.schemas.SchemasDiffCommand;
+import io.gokafka.cli.command.schemas.SchemasImportCommand;
+import io.gokafka.cli.command.schemas.SchemasListCommand;
+import io.gokafka.cli.command.schemas.SchemasRegisterCommand;
+import io.gokafka.cli.command.schemas.SchemasSettingsCommand;
+import io.gokafka.cli.command.schemas.SchemasShowCommand;
+import io.gokafka.cli.command.security.AclsAddCommand;
+import io.gokafka.cli.command.security.AclsCheckCommand;
+import io.gokafka.cli.command.security.AclsListCommand;
+import io.gokafka.cli.command.security.AclsRemoveCommand;
+import io.gokafka.cli.command.security.QuotasListCommand;
+import io.gokafka.cli.command.security.QuotasSetCommand;
+import io.gokafka.cli.command.security.SecureCertificateCommand;
+import io.gokafka.cli.command.security.SecureInitCommand;
+import io.gokafka.cli.command.security.SecureRenewCommand;
+import io.gokafka.cli.command.security.SecureRevokeCommand;
+import io.gokafka.cli.command.security.UsersDeleteCommand;
+import io.gokafka.cli.command.security.UsersListCommand;
+import io.gokafka.cli.command.security.UsersPasswordCommand;
+import io.gokafka.cli.command.server.ClusterCommand;
+import io.gokafka.cli.command.server.JoinCommand;
+import io.gokafka.cli.command.server.PluginsListCommand;
+import io.gokafka.cli.command.server.ServerCommand;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.storage.StorageConvertCommand;
+import io.gokafka.cli.command.storage.StorageDumpCommand;
+import io.gokafka.cli.command.storage.StorageForkCommand;
+import io.gokafka.cli.command.storage.StorageInspectCommand;
+import io.gokafka.cli.command.storage.StorageRecoverCommand;
+import io.gokafka.cli.command.storage.StorageRejoinCommand;
+import io.gokafka.cli.command.storage.StorageSetAsideCommand;
+import io.gokafka.cli.command.storage.StorageVerifyCommand;
+import io.gokafka.cli.command.topics.TopicsAlterCommand;
+import io.gokafka.cli.command.topics.TopicsCreateCommand;
+import io.gokafka.cli.command.topics.TopicsDeleteCommand;
+import io.gokafka.cli.command.topics.TopicsDeleteRecordsCommand;
+import io.gokafka.cli.command.topics.TopicsDescribeCommand;
+import io.gokafka.cli.command.topics.TopicsElectLeadersCommand;
+import io.gokafka.cli.command.topics.TopicsListCommand;
+import io.gokafka.cli.command.topics.TopicsMoveCommand;
+import io.gokafka.cli.command.topics.TopicsMovesCommand;
+import io.gokafka.cli.command.topics.TopicsProducersCommand;
+import io.gokafka.cli.command.topics.TopicsRecoverCommand;
+import io.gokafka.cli.command.topics.TopicsSettingsCommand;
+import io.gokafka.cli.command.transactions.TransactionsAbortCommand;
+import io.gokafka.cli.command.transactions.TransactionsDescribeCommand;
+import io.gokafka.cli.command.transactions.TransactionsListCommand;
 import io.gokafka.cli.error.CliException;
 import java.util.List;
 import java.util.Optional;
@@ -217,14 +302,14 @@ public final class Commands {
                 || (words.size() > 1
                         && find(words.getFirst() + " " + words.get(1)).isPresent());
         if (ours && words.size() > 1 && words.getFirst().equals("cluster")) {
-            var _ = CommandHabits.translate(words.subList(1, words.size())); // "cluster info" is told what to type
+            var _ = CommandAliases.translate(words.subList(1, words.size())); // "cluster info" is told what to type
         }
-        return ours ? words : CommandHabits.translate(words);
+        return ours ? words : CommandAliases.translate(words);
     }
 
     /** What else is taken for the flags of a command. */
-    public static Habits habits(CommandSpec spec, List<Flag> flags) {
-        return FlagHabits.of(spec, flags);
+    public static FlagAliases aliases(CommandSpec spec, List<Flag> flags) {
+        return FlagAliasTable.of(spec, flags);
     }
 
     /**

@@ -5,8 +5,7 @@ import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.transport.TopicDirectory;
-import io.gokafka.transport.kafka.api.Answers;
-import io.gokafka.transport.kafka.api.Api;
+import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Stores where a group goes on reading, if and when the producer's transaction takes effect. */
-final class TxnOffsetCommitApi implements Api<TxnOffsetCommitRequestData> {
+final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
     /** From there on the offsets join the transaction by this request (KIP-890). */
     private static final short JOINS = 5;
 
@@ -33,23 +32,9 @@ final class TxnOffsetCommitApi implements Api<TxnOffsetCommitRequestData> {
     private final TopicDirectory topics;
 
     TxnOffsetCommitApi(Requests requests, TopicDirectory topics) {
+        super(ApiKeys.TXN_OFFSET_COMMIT, 0, TOPIC_IDS);
         this.requests = requests;
         this.topics = topics;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.TXN_OFFSET_COMMIT;
-    }
-
-    @Override
-    public short oldest() {
-        return 0;
-    }
-
-    @Override
-    public short newest() {
-        return TOPIC_IDS;
     }
 
     @Override
@@ -60,23 +45,17 @@ final class TxnOffsetCommitApi implements Api<TxnOffsetCommitRequestData> {
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
+        Optional<CommitOffsets.Member> member = WantedOffsets.member(
+                request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
         CommitOffsets commit = new CommitOffsets(
                 request.groupId(),
-                member(request),
+                member,
                 wanted.offsets(),
                 Optional.of(new CommitOffsets.InTransaction(
                         new TransactionRef(request.transactionalId(), call.version() >= JOINS),
                         new ProducerIdentity(request.producerId(), request.producerEpoch()))));
-        return Answers.map(
-                OffsetCommitApi.submit(requests, commit, call),
-                stored -> {
-                    wanted.stored(stored.failures());
-                    return response;
-                },
-                failure -> {
-                    wanted.failed(GroupErrors.ofTransactionalCommit(failure.code(), call.version()));
-                    return response;
-                });
+        return wanted.commit(
+                requests, commit, call, code -> GroupErrors.ofTransactionalCommit(code, call.version()), response);
     }
 
     private TxnOffsetCommitResponseTopic add(TxnOffsetCommitRequestTopic topic, WantedOffsets wanted, Call call) {
@@ -103,14 +82,5 @@ final class TxnOffsetCommitApi implements Api<TxnOffsetCommitRequestData> {
                 .setName(topic.name())
                 .setTopicId(topic.topicId())
                 .setPartitions(answers);
-    }
-
-    private static Optional<CommitOffsets.Member> member(TxnOffsetCommitRequestData request) {
-        return request.memberId().isEmpty() && request.generationIdOrMemberEpoch() < 0
-                ? Optional.empty()
-                : Optional.of(new CommitOffsets.Member(
-                        request.memberId(),
-                        request.generationIdOrMemberEpoch(),
-                        Optional.ofNullable(request.groupInstanceId())));
     }
 }

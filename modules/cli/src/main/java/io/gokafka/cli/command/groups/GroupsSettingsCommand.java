@@ -1,0 +1,23 @@
+package io.gokafka.cli.command.groups;
+
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.SettingViews;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+
+/** Shows all settings of a group. */
+public final class GroupsSettingsCommand extends ClientCommand {
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String name = invocation.plain().last("NAME");
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<DescribeConfig.Entry> settings = client.groups().settings(name);
+            output.show(
+                    invocation.out(), () -> SettingViews.table(settings), json -> SettingViews.json(json, settings));
+        }
+        return ExitCode.OK;
+    }
+}

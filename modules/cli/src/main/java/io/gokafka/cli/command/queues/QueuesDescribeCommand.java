@@ -1,0 +1,29 @@
+package io.gokafka.cli.command.queues;
+
+import io.gokafka.cli.command.groups.QueueViews;
+import io.gokafka.cli.command.groups.ShareGroups;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+
+/** Shows what has become of the jobs of a share group, in each partition. */
+public final class QueuesDescribeCommand extends ClientCommand {
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String name = invocation.plain().last("NAME");
+        try (GokafkaClient client = connection.connect(invocation)) {
+            if (!ShareGroups.isShareGroup(client, name)) {
+                throw CliException.failed("there is no queue '" + Texts.printable(name)
+                        + "'; see 'gokafka queues list', or 'gokafka groups list' for consumer groups");
+            }
+            QueueViews.Queue queue =
+                    ShareGroups.describe(client, client.groups().describe(name));
+            output.showLine(
+                    invocation.out(), QueueViews.details(queue).stripTrailing(), json -> QueueViews.json(json, queue));
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,40 @@
+package io.gokafka.cli.command.security;
+
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.AclFilter;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import java.util.Comparator;
+import java.util.List;
+
+/** {@code acls list}. */
+public final class AclsListCommand extends ClientCommand {
+    @Override
+    public ExitCode run(Invocation invocation) {
+        AclFilter filter = invocation.plain().left() == 0 ? AclFilter.ALL : AclViews.ofUser(AclViews.user(invocation));
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<Acl> rules = client.access().rules(filter).stream()
+                    .sorted(Comparator.comparing(Acl::principal)
+                            .thenComparing(Acl::type)
+                            .thenComparing(Acl::name))
+                    .toList();
+            output.show(invocation.out(), () -> table(rules), json -> AclViews.json(json, rules));
+        }
+        return ExitCode.OK;
+    }
+
+    private static Table table(List<Acl> rules) {
+        Table table = Table.of("USER", "RULE", "OPERATION", "RESOURCE", "NAME", "HOST");
+        rules.forEach(acl -> table.row(
+                acl.principal().substring(Acl.USER.length()),
+                acl.allows() ? "allow" : "deny",
+                acl.operation().text(),
+                acl.type().text(),
+                acl.pattern(),
+                acl.host()));
+        return table;
+    }
+}

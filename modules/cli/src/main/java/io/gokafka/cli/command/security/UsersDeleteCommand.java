@@ -1,0 +1,29 @@
+package io.gokafka.cli.command.security;
+
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+
+/** {@code users delete}. */
+public final class UsersDeleteCommand extends ClientCommand {
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String user = AclViews.user(invocation);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            int rules = client.access().rules(AclViews.ofUser(user)).size();
+            client.access().deleteUser(user);
+            output.showLine(
+                    invocation.out(),
+                    "deleted user " + user
+                            + (rules == 0
+                                    ? ""
+                                    : "; its rules stay until 'gokafka acls remove " + user + " --everything'"),
+                    json -> json.object()
+                            .field("user", user)
+                            .field("rules", rules)
+                            .endObject());
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,32 @@
+package io.gokafka.cli.command.topics;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+
+/** Lists the topics. */
+public final class TopicsListCommand extends ClientCommand {
+    @Parameter(names = "--internal", order = 1, description = "Also list the internal topics")
+    private boolean internal;
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<Metadata.Topic> topics = client.topics().list().stream()
+                    .filter(t -> internal || !TopicNames.isInternal(t.name()))
+                    .toList();
+            output.show(invocation.out(), () -> TopicViews.table(topics), json -> {
+                json.array();
+                topics.forEach(t -> TopicViews.json(json, t));
+                json.endArray();
+            });
+        }
+        return ExitCode.OK;
+    }
+}

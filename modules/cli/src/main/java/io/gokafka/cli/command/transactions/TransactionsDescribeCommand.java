@@ -1,0 +1,26 @@
+package io.gokafka.cli.command.transactions;
+
+import io.gokafka.api.request.DescribeTransaction;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+
+/** Describes a transactional producer, and the partitions of its open transaction. */
+public final class TransactionsDescribeCommand extends ClientCommand {
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String name = invocation.plain().last("NAME");
+        try (GokafkaClient client = connection.connect(invocation)) {
+            DescribeTransaction.Result producer = client.transactions().describe(name);
+            if (!output.isJson()) {
+                invocation.out().text(TransactionViews.heading(name, producer));
+            }
+            output.show(
+                    invocation.out(),
+                    () -> TransactionViews.partitions(producer),
+                    json -> TransactionViews.json(json, name, producer));
+        }
+        return ExitCode.OK;
+    }
+}
