@@ -18,9 +18,9 @@
 
   <modules>
     <module>modules/api</module>
-    <module>modules/faulty-disk</module>
+    <module>modules/testing/faulty-disk</module>
     <module>modules/compression</module>
-    <module>modules/tck</module>
+    <module>modules/testing/tck</module>
     <module>modules/storage-file</module>
     <module>modules/storage-rocksdb</module>
     <module>modules/raft</module>
@@ -32,6 +32,9 @@
     <module>modules/client</module>
     <module>modules/console</module>
     <module>modules/schema-formats</module>
+    <module>modules/kernel</module>
+    <module>modules/coordinator</module>
+    <module>modules/features</module>
     <module>modules/broker</module>
     <module>modules/cli</module>
     <module>distribution</module>
@@ -313,6 +316,67 @@
       </dependency>
       <dependency>
         <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-kernel</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-kernel</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-coordinator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-contract</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-schema</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-validation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-transaction</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-group</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-share</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-balance</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-links</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-management</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
         <artifactId>gokafka-broker</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -500,9 +564,9 @@
         </property>
       </activation>
       <modules>
-        <module>modules/test-broker</module>
-        <module>modules/test-image</module>
-        <module>modules/test</module>
+        <module>modules/testing/test-broker</module>
+        <module>modules/testing/test-image</module>
+        <module>modules/testing/test</module>
         <module>verification/it-kafka-2.8</module>
         <module>verification/it-kafka-tools</module>
         <module>verification/storage-faulty</module>
@@ -510,8 +574,8 @@
         <module>verification/harness</module>
         <module>verification/simulation</module>
         <module>verification/fuzz</module>
-        <module>verification/benchmarks</module>
-        <module>verification/microbenchmarks</module>
+        <module>benchmarks/harness</module>
+        <module>benchmarks/jmh</module>
         <module>verification/summary</module>
       </modules>
     </profile>
@@ -648,14 +712,14 @@
 
     <!--
       What plugin authors get, with sources and Javadoc:
-        ./mvnw -Ppublish -pl modules/tck -am -DskipTests deploy -DaltDeploymentRepository=ID::URL
+        ./mvnw -Ppublish -pl modules/testing/tck -am -DskipTests deploy -DaltDeploymentRepository=ID::URL
     -->
     <profile>
       <id>publish</id>
       <modules>
-        <module>modules/test-broker</module>
-        <module>modules/test-image</module>
-        <module>modules/test</module>
+        <module>modules/testing/test-broker</module>
+        <module>modules/testing/test-image</module>
+        <module>modules/testing/test</module>
       </modules>
       <build>
         <plugins>

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds a module of this folder, and the image if the module runs it, when they are missing or older than their sources: verification/build.sh harness
+# Builds a module of this folder or of benchmarks/, and the image if the module runs it, when they are missing or older than their sources: verification/build.sh harness
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd -P)
 case $1 in
@@ -11,11 +11,16 @@ case $1 in
     fi
     ;;
 esac
-module=$root/verification/$1
+case $1 in
+  benchmarks) folder=benchmarks/harness ;;
+  microbenchmarks) folder=benchmarks/jmh ;;
+  *) folder=verification/$1 ;;
+esac
+module=$root/$folder
 jar() { ls -t "$module/target/gokafka-$1"-*.jar 2>/dev/null | head -n 1; }
 built=$(jar "$1")
-if [ -z "$built" ] || [ -n "$(find "$root/pom.xml" "$module/pom.xml" "$root"/verification/*/src/main "$root"/modules/*/src/main -newer "$built" -type f | head -n 1)" ]; then
-  echo "building verification/$1 ..." >&2
-  "$root/mvnw" -q -f "$root/pom.xml" -pl "verification/$1" -am -DskipTests package >&2
+if [ -z "$built" ] || [ -n "$(find "$root/pom.xml" "$module/pom.xml" "$root"/verification/*/src/main "$module/src/main" "$root"/modules/*/src/main "$root"/modules/*/*/src/main -newer "$built" -type f | head -n 1)" ]; then
+  echo "building $folder ..." >&2
+  "$root/mvnw" -q -f "$root/pom.xml" -pl "$folder" -am -DskipTests package >&2
   touch "$(jar "$1")" # Maven leaves a jar alone in which nothing has changed
 fi

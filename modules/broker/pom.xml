@@ -24,25 +24,45 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
-      <artifactId>gokafka-console</artifactId>
+      <artifactId>gokafka-kernel</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-schema</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.nimbusds</groupId>
-      <artifactId>nimbus-jose-jwt</artifactId>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-validation</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-transaction</artifactId>
     </dependency>
     <dependency>
-      <!-- The root pom does not manage its version: Kafka Connect, in verification/pipeline, needs its own Jetty. -->
-      <groupId>org.eclipse.jetty</groupId>
-      <artifactId>jetty-server</artifactId>
-      <version>${jetty.version}</version>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-group</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-share</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-balance</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-links</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-management</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-kernel</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
@@ -90,4 +110,20 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <!-- A class path that names only this jar finds the broker's parts: beside it, in a Maven repository, or in the clone. -->
+              <Class-Path>gokafka-kernel-${project.version}.jar ../../gokafka-kernel/${project.version}/gokafka-kernel-${project.version}.jar ../../kernel/target/gokafka-kernel-${project.version}.jar gokafka-coordinator-${project.version}.jar ../../gokafka-coordinator/${project.version}/gokafka-coordinator-${project.version}.jar ../../coordinator/target/gokafka-coordinator-${project.version}.jar gokafka-feature-contract-${project.version}.jar ../../gokafka-feature-contract/${project.version}/gokafka-feature-contract-${project.version}.jar ../../features/contract/target/gokafka-feature-contract-${project.version}.jar gokafka-feature-schema-${project.version}.jar ../../gokafka-feature-schema/${project.version}/gokafka-feature-schema-${project.version}.jar ../../features/schema/target/gokafka-feature-schema-${project.version}.jar gokafka-feature-validation-${project.version}.jar ../../gokafka-feature-validation/${project.version}/gokafka-feature-validation-${project.version}.jar ../../features/validation/target/gokafka-feature-validation-${project.version}.jar gokafka-feature-transaction-${project.version}.jar ../../gokafka-feature-transaction/${project.version}/gokafka-feature-transaction-${project.version}.jar ../../features/transaction/target/gokafka-feature-transaction-${project.version}.jar gokafka-feature-group-${project.version}.jar ../../gokafka-feature-group/${project.version}/gokafka-feature-group-${project.version}.jar ../../features/group/target/gokafka-feature-group-${project.version}.jar gokafka-feature-share-${project.version}.jar ../../gokafka-feature-share/${project.version}/gokafka-feature-share-${project.version}.jar ../../features/share/target/gokafka-feature-share-${project.version}.jar gokafka-feature-balance-${project.version}.jar ../../gokafka-feature-balance/${project.version}/gokafka-feature-balance-${project.version}.jar ../../features/balance/target/gokafka-feature-balance-${project.version}.jar gokafka-feature-links-${project.version}.jar ../../gokafka-feature-links/${project.version}/gokafka-feature-links-${project.version}.jar ../../features/links/target/gokafka-feature-links-${project.version}.jar gokafka-feature-management-${project.version}.jar ../../gokafka-feature-management/${project.version}/gokafka-feature-management-${project.version}.jar ../../features/management/target/gokafka-feature-management-${project.version}.jar</Class-Path>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -14,5 +14,5 @@ deploy() { # MAVEN ARGUMENT...
 
 deploy -Dmaven.javadoc.skip=true
 # Only the modules that programs compile against get Javadoc.
-deploy -pl modules/api,modules/client,modules/tck,modules/test
+deploy -pl modules/api,modules/client,modules/testing/tck,modules/testing/test
 echo "The Maven repository: $out/maven"

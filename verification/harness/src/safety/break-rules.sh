@@ -26,7 +26,7 @@ field() { sed -n "s/^$1: //p" "$2" | head -n 1; }
 module_of() { # as a folder
     local name
     name=$(field Test "$1" | cut -d' ' -f1)
-    if [ -d "$root/verification/$name" ]; then echo "verification/$name"; else echo "modules/$name"; fi
+    (cd "$root" && ls -d "verification/$name" "modules/$name" "modules/features/$name" "modules/testing/$name" 2>/dev/null | head -n 1)
 }
 test_of() { field Test "$1" | cut -d' ' -f2; }
 

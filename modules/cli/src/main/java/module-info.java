@@ -9,6 +9,7 @@ module io.gokafka.cli {
     requires io.gokafka.api;
     requires io.gokafka.broker;
     requires io.gokafka.client;
+    requires io.gokafka.feature.contract; // the reader of other schema registries
     requires java.logging;
     requires java.management;
     requires jdk.management;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.gokafka.api.BrokerId;
+import io.gokafka.broker.Broker;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.Image;
@@ -43,7 +44,7 @@ class ReleasedIT {
     /** {@code gokafka-test} contains the image, so Maven builds that module after this one. */
     @BeforeAll
     static void compileTestBroker(@TempDir Path classes) throws Exception {
-        typesOfTestBroker = JavaSignatures.compiledFrom(Path.of("../modules/test/src/main/java"), classes);
+        typesOfTestBroker = JavaSignatures.compiledFrom(Path.of("../modules/testing/test/src/main/java"), classes);
     }
 
     @Test
@@ -93,9 +94,13 @@ class ReleasedIT {
     private static List<Class<?>> exportedTypes() throws Exception {
         List<Class<?>> types = new ArrayList<>(typesOfTestBroker);
         for (Class<?> sample :
-                List.of(BrokerId.class, GokafkaClient.class, BrokerConfig.class, FreePorts.class, FaultyDisk.class)) {
+                List.of(BrokerId.class, GokafkaClient.class, Broker.class, FreePorts.class, FaultyDisk.class)) {
             types.addAll(JavaSignatures.exportedWith(sample));
         }
+        // The kernel's other exports are for features.
+        JavaSignatures.exportedWith(BrokerConfig.class).stream()
+                .filter(type -> type.getPackageName().matches(".*\\.(config|offline)"))
+                .forEach(types::add);
         return types;
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 final class LayersTest {
     private static final String BROKER = "io.gokafka.broker";
 
-    /** The layers of the broker module from the bottom up, by the packages directly below {@link #BROKER}. */
+    /** The layers of the kernel and the features from the bottom up, by the packages directly below {@link #BROKER}. */
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("codec", "config", "datadir", "dynamic", "plugin", "search", "text", "thread", "topic"),
             Set.of("compaction", "disk", "identity", "partition", "registry", "state"),
@@ -63,7 +63,7 @@ final class LayersTest {
             Pattern.compile("CONSUMER_OFFSETS|__consumer_offsets|__transaction_state|__share_group_state|__schemas");
 
     /** A source file; {@code code} is its text without comments. */
-    private record Source(String module, String inPackage, String file, String code) {
+    private record Source(String inPackage, String file, String code) {
         Set<String> uses() {
             return USE.matcher(COMMENT_OR_TEXT.matcher(code).replaceAll(""))
                     .results()
@@ -77,7 +77,7 @@ final class LayersTest {
 
     @BeforeAll
     static void read() throws IOException {
-        try (Stream<Path> modules = Files.list(Path.of(".."))) {
+        try (Stream<Path> modules = Files.walk(Path.of(".."), 2)) {
             for (Path module : modules.toList()) {
                 readModule(module);
             }
@@ -97,11 +97,7 @@ final class LayersTest {
                         .matcher(Files.readString(file))
                         .replaceAll(found -> found.group().startsWith("/") ? "" : "$0");
                 String inPackage = root.relativize(file.getParent()).toString().replace('/', '.');
-                SOURCES.add(new Source(
-                        module.getFileName().toString(),
-                        inPackage,
-                        file.getFileName().toString(),
-                        code));
+                SOURCES.add(new Source(inPackage, file.getFileName().toString(), code));
             }
         }
     }
@@ -204,7 +200,7 @@ final class LayersTest {
 
     private static List<Source> ofBroker() {
         return SOURCES.stream()
-                .filter(source -> source.module().equals("broker"))
+                .filter(source -> source.inPackage().startsWith(BROKER))
                 .toList();
     }
 

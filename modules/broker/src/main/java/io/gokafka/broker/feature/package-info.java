@@ -1,6 +1,5 @@
 /**
- * The features, one in each package below this one. Everything else in the broker module is the kernel, or a library for features. A feature imports
- * no other feature; it uses the interfaces in {@code contract}.
+ * The list of features. Each feature is a module in {@code modules/features}, with a package below this one.
  */
 @NullMarked
 package io.gokafka.broker.feature;

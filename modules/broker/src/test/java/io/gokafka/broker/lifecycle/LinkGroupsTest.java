@@ -1,5 +1,4 @@
 package io.gokafka.broker.lifecycle;
-import io.gokafka.api.request.FindCoordinator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +15,7 @@ import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.ListGroups;

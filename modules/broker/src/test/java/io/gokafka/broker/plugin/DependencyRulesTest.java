@@ -47,7 +47,7 @@ final class DependencyRulesTest {
     }
 
     private static List<Path> descriptors() throws IOException {
-        try (Stream<Path> modules = Files.list(Path.of(".."))) {
+        try (Stream<Path> modules = Files.walk(Path.of(".."), 2)) {
             return modules.map(module -> module.resolve("src/main/java/module-info.java"))
                     .filter(Files::exists)
                     .toList();

@@ -1,5 +1,4 @@
 package io.gokafka.broker.security.access;
-import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -87,7 +87,10 @@ class AuditedChangesTest {
         for (Request<?> request : TransportContract.sampleRequests()) {
             String kind = request.getClass().getSimpleName();
             if (!(request instanceof CommitOffsets)) {
-                assertEquals(NO_CHANGE.matcher(kind).matches(), changes(request, ADMIN).isEmpty(), request::toString);
+                assertEquals(
+                        NO_CHANGE.matcher(kind).matches(),
+                        changes(request, ADMIN).isEmpty(),
+                        request::toString);
             }
             assertEquals(List.of(), changes(request, NOBODY), request::toString);
         }

@@ -7,7 +7,6 @@ import io.gokafka.api.schema.ReferencedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaLimits;
-import io.gokafka.schema.formats.common.Digest;
 import io.gokafka.schema.formats.common.Excerpts;
 import io.gokafka.schema.formats.common.FieldPath;
 import io.gokafka.schema.formats.common.Findings;

@@ -1,0 +1,14 @@
+/** What features share: the services that one feature offers to others, and the reader of other schema registries. */
+@SuppressWarnings("module") // the modules named below are compiled after this one
+module io.gokafka.feature.contract {
+    requires com.google.gson;
+    requires io.gokafka.kernel;
+    requires java.net.http;
+    requires static org.jspecify;
+
+    exports io.gokafka.broker.feature.contract;
+    exports io.gokafka.broker.registry to
+            io.gokafka.cli,
+            io.gokafka.feature.links,
+            io.gokafka.feature.schema;
+}

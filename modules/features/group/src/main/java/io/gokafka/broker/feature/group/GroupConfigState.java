@@ -1,0 +1,216 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.AlterTopicConfig.Change;
+import io.gokafka.api.request.ExportState;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.feature.contract.DeadLetterOwner;
+import io.gokafka.broker.feature.contract.GroupConfigs;
+import io.gokafka.broker.feature.contract.ShareGroupSetting;
+import io.gokafka.broker.feature.contract.ShareSettings;
+import io.gokafka.broker.feature.group.config.GroupConfigRules;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.ImportReport;
+import io.gokafka.broker.transfer.ImportTerms;
+import io.gokafka.broker.transfer.MarkedChanges;
+import io.gokafka.broker.transfer.Marks;
+import io.gokafka.broker.transfer.PortableState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Exports and imports the settings of single groups. A setting that an operator has made here stays. */
+record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSettings share)
+        implements PortableState<GroupConfigs> {
+    /** A setting of dead letters changes only together with its owner. */
+    private record Value(String text, Optional<String> owner) {}
+
+    @Override
+    public String kind() {
+        return GroupConfigs.KIND;
+    }
+
+    @Override
+    public Class<GroupConfigs> type() {
+        return GroupConfigs.class;
+    }
+
+    @Override
+    public byte[] export(String group, RequestContext reader) {
+        cluster.asker(reader, ExportState.class).needs(Right.group(Operation.DESCRIBE_CONFIGS, group));
+        Map<String, String> settings = stored(group);
+        ByteWriter out = new ByteWriter().number(settings.size());
+        settings.forEach((name, value) -> out.text(name).text(value));
+        return out.toBytes();
+    }
+
+    @Override
+    public GroupConfigs read(String group, Exported exported) throws InterruptedException {
+        ByteReader in = new ByteReader(exported.part(group));
+        Map<String, String> settings = new TreeMap<>();
+        for (int left = in.length(); left > 0; left--) {
+            settings.put(in.text(), in.text());
+        }
+        return new GroupConfigs(settings);
+    }
+
+    @Override
+    public ImportReport importFrom(String group, GroupConfigs state, ImportTerms terms) throws InterruptedException {
+        GroupConfigRules rules =
+                new GroupConfigRules(times, share, cluster.image().level());
+        List<Finding> findings = new ArrayList<>();
+        Map<String, Value> here = values(stored(group));
+        Map<String, Value> there = values(state.settings());
+        int entries = there.size();
+        leaveOut(group, there, here, terms, rules, findings);
+        MarkedChanges<String, Value> changes = MarkedChanges.of(
+                there,
+                here,
+                terms.marks().all(),
+                terms.overwrites(),
+                (name, value) -> Marks.of(new ByteWriter()
+                        .text(group)
+                        .text(name)
+                        .text(value.text())
+                        .optional(value.owner())));
+        changes.kept().stream()
+                .filter(name ->
+                        !texts(there).getOrDefault(name, "").equals(texts(here).get(name)))
+                .forEach(name -> findings.add(Finding.of(
+                        Finding.Kind.NOTE,
+                        "Groups keep settings that were made here, without --overwrite",
+                        of(name, group))));
+        if (terms.isDryRun()) {
+            changes.changed()
+                    .forEach(name -> findings.add(
+                            Finding.of(Finding.Kind.DIFFERS, "Settings of groups differ", of(name, group))));
+        } else {
+            changes.apply(terms.marks(), () -> write(group, changes, rules, terms.importer()));
+        }
+        return new ImportReport(entries, findings);
+    }
+
+    /** Removes the settings that this cluster cannot take. A setting with the same name here then counts as equal. */
+    private void leaveOut(
+            String group,
+            Map<String, Value> there,
+            Map<String, Value> here,
+            ImportTerms terms,
+            GroupConfigRules rules,
+            List<Finding> findings) {
+        for (String name : List.copyOf(there.keySet())) {
+            if (refusal(() -> rules.checkName(name)).isPresent()) {
+                there.remove(name);
+                findings.add(Finding.of(
+                        Finding.Kind.NOTE, "Settings of groups that gokafka lacks are left out", of(name, group)));
+            }
+        }
+        Map<String, String> why = refusals(texts(there), rules);
+        // Else a user of the source could have the brokers here write into any topic.
+        String letters = texts(there).getOrDefault(DeadLetter.TOPIC_SETTING, "").strip();
+        if (hasSecurity() && !letters.isEmpty() && !terms.ownsTopic().test(letters)) {
+            why.put(DeadLetter.TOPIC_SETTING, "the link does not copy the topic " + letters);
+        }
+        why.forEach((name, reason) -> {
+            there.remove(name);
+            if (!here.containsKey(name)) {
+                findings.add(Finding.of(
+                        Finding.Kind.MISSING,
+                        "Settings of groups are not copied. Make them here by 'gokafka groups alter'",
+                        of(name, group) + " (" + reason + ")"));
+            }
+        });
+    }
+
+    /** By name, why a value is refused. Some values are allowed only beside others, so the whole is tried first. */
+    private static Map<String, String> refusals(Map<String, String> settings, GroupConfigRules rules) {
+        Map<String, String> why = new TreeMap<>();
+        if (refusal(() -> rules.check(settings)).isPresent()) {
+            Map<String, String> taken = new TreeMap<>();
+            settings.forEach((name, value) -> {
+                taken.put(name, value);
+                refusal(() -> rules.check(taken)).ifPresent(reason -> why.put(name, reason));
+                taken.keySet().removeAll(why.keySet());
+            });
+        }
+        return why;
+    }
+
+    private static Optional<String> refusal(Runnable check) {
+        try {
+            check.run();
+            return Optional.empty();
+        } catch (RequestException e) {
+            return Optional.of(e.failure().message());
+        }
+    }
+
+    private void write(String group, MarkedChanges<String, Value> changes, GroupConfigRules rules, String importer)
+            throws InterruptedException {
+        List<Change> all = new ArrayList<>();
+        changes.changed().forEach(name -> {
+            Optional<Value> value = Optional.ofNullable(changes.put().get(name));
+            all.add(change(name, value.map(Value::text)));
+            ownerKey(name).ifPresent(key -> all.add(change(key, value.flatMap(Value::owner))));
+        });
+        AlterGroupConfig request = new AlterGroupConfig(group, all, false, false);
+        var _ = cluster.committed(cluster.kernel().metadata().alterConfig(request, rules));
+        cluster.audit(
+                importer, Right.group(Operation.ALTER_CONFIGS, group), AlterGroupConfig.class, GroupAudit.of(request));
+    }
+
+    private static Change change(String name, Optional<String> value) {
+        return new Change(
+                name, value.isPresent() ? AlterTopicConfig.Operation.SET : AlterTopicConfig.Operation.DELETE, value);
+    }
+
+    /** Without security an owner would have no rights here, and the letters would wait for ever. */
+    private Map<String, Value> values(Map<String, String> settings) {
+        Map<String, Value> values = new TreeMap<>();
+        settings.forEach((name, text) -> {
+            if (!DeadLetterOwner.isKey(name)) {
+                values.put(
+                        name,
+                        new Value(
+                                text, ownerKey(name).filter(_ -> hasSecurity()).map(settings::get)));
+            }
+        });
+        return values;
+    }
+
+    private static Map<String, String> texts(Map<String, Value> values) {
+        Map<String, String> texts = new TreeMap<>();
+        values.forEach((name, value) -> texts.put(name, value.text()));
+        return texts;
+    }
+
+    private static Optional<String> ownerKey(String name) {
+        return ShareGroupSetting.find(name)
+                .filter(DeadLetterOwner.OWNED::contains)
+                .map(DeadLetterOwner::keyOf);
+    }
+
+    private boolean hasSecurity() {
+        return cluster.kernel().security().authorizer().mode() != SecurityMode.OFF;
+    }
+
+    private Map<String, String> stored(String group) {
+        return cluster.image().groupConfigs().getOrDefault(group, Map.of());
+    }
+
+    private static String of(String setting, String group) {
+        return setting + " of " + group;
+    }
+}

@@ -1,0 +1,127 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.config.TopicKeys;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorInstallation;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.coordinator.ImageTopics;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.feature.contract.GroupConfigs;
+import io.gokafka.broker.feature.contract.GroupOffsets;
+import io.gokafka.broker.feature.contract.GroupUsage;
+import io.gokafka.broker.feature.contract.ShareGroups;
+import io.gokafka.broker.feature.contract.ShareSettings;
+import io.gokafka.broker.feature.contract.TransactionOutcomes;
+import io.gokafka.broker.feature.group.config.GroupSettings;
+import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
+import io.gokafka.broker.partition.TransactionCheck;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.FeatureState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Consumer groups with their committed offsets, and the membership of share groups.
+ * Offsets can be committed in transactions when the broker has the transaction feature too.
+ *
+ * @param clock the time of the coordinators
+ */
+public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
+    private static final Duration HANGING_OFFSETS_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(1);
+
+    @Override
+    public List<ConfigKey<?>> settings() {
+        return Stream.concat(GroupSettings.KEYS.stream(), ShareSettings.KEYS.stream())
+                .toList();
+    }
+
+    @Override
+    public void addRules(FeatureRules rules) {
+        GroupRules.addTo(rules);
+    }
+
+    @Override
+    public FeatureState state() {
+        return new FeatureState(List.of(GroupOffsets.KIND, GroupConfigs.KIND), List.of());
+    }
+
+    @Override
+    public Instance create(Settings settings, TopicDirectory topics) {
+        GroupSettings own = GroupSettings.from(settings);
+        return context -> install(context, settings, own);
+    }
+
+    private void install(FeatureContext context, Settings settings, GroupSettings own) {
+        KernelServices kernel = context.kernel();
+        GroupServices services = new GroupServices(
+                own,
+                group -> kernel.metadata().latest().image().groupConfigs().getOrDefault(group, Map.of()),
+                new ImageTopics(kernel.metadata()::latest),
+                clock,
+                () -> kernel.metadata().image().level(),
+                context.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
+                new MemberTimeouts());
+        CoordinatorRuntime<GroupCoordinator> coordinators = CoordinatorInstallation.install(
+                context,
+                services.coordinatorType(),
+                settings.get(TopicKeys.OFFSETS_TOPIC_PARTITIONS),
+                FeatureLevel.BASE);
+        ShareGroupService shares = new ShareGroupService(coordinators);
+        context.provide(ShareGroups.class, shares);
+        RecoveredOffsets recovered =
+                new RecoveredOffsets(kernel.self(), kernel.metadata()::image, kernel.partitionLeaders());
+        new GroupHandlers(kernel.metadata(), coordinators, kernel.topicCreation(), shares, recovered)
+                .addTo(context.requests());
+        context.addJob(Worker.of(
+                "recovered-offsets", RecoveredOffsets.INTERVAL, () -> recovered.storeAll(coordinators.leading())));
+        RepeatedOffsets repeated = new RepeatedOffsets(kernel.hosted(), clock);
+        context.addJob(Worker.of(
+                "repeated-offsets", RepeatedOffsets.INTERVAL, () -> repeated.afterTruncations(coordinators.leading())));
+        new GroupConfigHandlers(
+                        kernel.metadata(), kernel.leader(), kernel.security().authorizer(), settings)
+                .addTo(context.requests());
+        context.find(TransactionOutcomes.class).ifPresent(outcomes -> {
+            HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);
+            context.addJob(Worker.of("hanging-offsets", HANGING_OFFSETS_INTERVAL, offsets::look));
+        });
+        ClusterCaller cluster = kernel.caller();
+        context.states()
+                .add(new OffsetState(cluster, coordinators, context.states().gate(), clock.wall()));
+        context.states().add(new GroupConfigState(cluster, ConsumerTimes.from(settings), ShareSettings.from(settings)));
+        context.provide(GroupUsage.class, new Usage(coordinators, services.timeouts()));
+    }
+
+    private record Usage(CoordinatorRuntime<GroupCoordinator> coordinators, MemberTimeouts timeouts)
+            implements GroupUsage {
+        @Override
+        public long memberTimeouts() {
+            return timeouts.count();
+        }
+
+        @Override
+        public List<DescribeUsage.Group> groups() {
+            List<CompletableFuture<List<DescribeUsage.Group>>> asked = coordinators.leading().stream()
+                    .map(coordinator -> coordinator
+                            .usage()
+                            .exceptionally(_ -> List.of())
+                            .completeOnTimeout(List.of(), USAGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
+                    .toList();
+            return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExportState;
+import io.gokafka.api.request.ImportState;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.feature.contract.GroupOffsets;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.security.access.Asker;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.ImportGate;
+import io.gokafka.broker.transfer.ImportReport;
+import io.gokafka.broker.transfer.ImportTerms;
+import io.gokafka.broker.transfer.PortableState;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Exports and imports the offsets of consumer groups. The group's coordinator decides each imported offset again. */
+final class OffsetState implements PortableState<GroupOffsets> {
+    private static final GroupOffsets NONE = new GroupOffsets(Map.of(), Set.of());
+
+    private final ClusterCaller cluster;
+    private final CoordinatorRuntime<GroupCoordinator> coordinators;
+    private final ImportGate gate;
+    private final UnmarkedOffsets unmarked;
+
+    OffsetState(
+            ClusterCaller cluster,
+            CoordinatorRuntime<GroupCoordinator> coordinators,
+            ImportGate gate,
+            InstantSource clock) {
+        this.cluster = cluster;
+        this.coordinators = coordinators;
+        this.gate = gate;
+        this.unmarked = new UnmarkedOffsets(cluster, clock);
+    }
+
+    @Override
+    public String kind() {
+        return GroupOffsets.KIND;
+    }
+
+    @Override
+    public Class<GroupOffsets> type() {
+        return GroupOffsets.class;
+    }
+
+    @Override
+    public byte[] export(String group, RequestContext reader) throws InterruptedException {
+        Asker who = cluster.asker(reader, ExportState.class).needs(Right.group(Operation.DESCRIBE, group));
+        GroupOffsets all = cluster.kernel().leader().isBroker(reader) ? coordinated(group) : stored(group);
+        Map<TopicPartition, CommittedOffset> visible = new TreeMap<>(all.offsets());
+        visible.keySet().removeIf(partition -> !who.sees(partition.topic()));
+        Set<TopicPartition> copied = new TreeSet<>(all.copied());
+        copied.retainAll(visible.keySet());
+        return bytes(visible, copied);
+    }
+
+    private GroupOffsets coordinated(String group) throws InterruptedException {
+        return cluster.committed(coordinators.require(group).exportOffsets(group));
+    }
+
+    private GroupOffsets stored(String group) throws InterruptedException {
+        if (cluster.image().topic(TopicNames.CONSUMER_OFFSETS).isEmpty()) {
+            return NONE;
+        }
+        BrokerId coordinator = coordinators.locate(group).id();
+        return coordinator.equals(cluster.kernel().self())
+                ? coordinated(group)
+                : parse(cluster.ask(coordinator, new ExportState(kind(), group)).data());
+    }
+
+    @Override
+    public GroupOffsets read(String group, Exported exported) throws InterruptedException {
+        return parse(exported.part(group));
+    }
+
+    @Override
+    public ImportReport importFrom(String group, GroupOffsets there, ImportTerms terms) throws InterruptedException {
+        boolean hasMarks = cluster.image().level().includes(FeatureLevel.STANDBY);
+        GroupOffsets here = hasMarks ? stored(group) : unmarked.read(group);
+        OffsetImport wanted = OffsetImport.towards(there, here, terms);
+        OffsetImport changes = wanted.allowedBy(here);
+        List<Finding> findings = new ArrayList<>(ahead(group, there, here, wanted));
+        if (terms.isDryRun()) {
+            List<TopicPartition> differing = changes.visibleChanges(here).toList();
+            findings.addAll(
+                    !differing.isEmpty() && hasMembers(group)
+                            ? busy(group, differing.stream())
+                            : Finding.aboutTopics(
+                                    Finding.Kind.DIFFERS, "Offsets of groups differ", group, differing.stream()));
+        } else if (!write(group, changes, terms, hasMarks)) {
+            findings.addAll(busy(group, changes.visibleChanges(here)));
+        }
+        return new ImportReport(wanted.put().size(), findings);
+    }
+
+    /** False when the group has members here. */
+    private boolean write(String group, OffsetImport changes, ImportTerms terms, boolean hasMarks)
+            throws InterruptedException {
+        try {
+            for (OffsetImport piece : changes.pieces(group)) {
+                if (hasMarks) {
+                    byte[] data = bytes(piece.put(), piece.removed());
+                    List<UUID> topics = terms.topicIds(piece.partitions());
+                    var _ = cluster.askCoordinator(
+                            group, new ImportState(kind(), group, data, topics, terms.term(), terms.round()));
+                } else {
+                    unmarked.write(group, piece.put(), terms);
+                }
+            }
+            return true;
+        } catch (RequestException e) {
+            // A classic group with members answers so to a commit without a member.
+            if (e.code() != ErrorCode.GROUP_NOT_EMPTY && e.code() != ErrorCode.UNKNOWN_MEMBER) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private boolean hasMembers(String group) throws InterruptedException {
+        try {
+            return cluster.image().topic(TopicNames.CONSUMER_OFFSETS).isPresent()
+                    && !cluster.askCoordinator(group, new DescribeGroup(group))
+                            .members()
+                            .isEmpty();
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNKNOWN_GROUP) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private static List<Finding> ahead(String group, GroupOffsets there, GroupOffsets here, OffsetImport wanted) {
+        return Finding.aboutTopics(
+                Finding.Kind.OWN_POSITION,
+                "Groups have read further here than at the source, and keep their own offsets",
+                group,
+                wanted.put().keySet().stream()
+                        .filter(partition -> !here.copied().contains(partition)
+                                && offsetOf(partition, here) > offsetOf(partition, there)));
+    }
+
+    private static long offsetOf(TopicPartition partition, GroupOffsets group) {
+        return group.offsets().getOrDefault(partition, CommittedOffset.of(-1)).offset();
+    }
+
+    private static List<Finding> busy(String group, Stream<TopicPartition> partitions) {
+        return Finding.aboutTopics(
+                Finding.Kind.OWN_POSITION, "Groups have members here, and keep their own offsets", group, partitions);
+    }
+
+    @Override
+    public void store(ImportState request, RequestContext sender) throws InterruptedException {
+        GroupOffsets sent = parse(request.data());
+        OffsetImport wanted = new OffsetImport(sent.offsets(), sent.copied());
+        var _ = cluster.committed(coordinators
+                .require(request.part())
+                .importOffsets(
+                        request.part(),
+                        wanted,
+                        () -> gate.admit(wanted.partitions(), request.topicIds(), request.term(), request.round())));
+    }
+
+    /** Offsets, and then some partitions: in an export the copied ones, and in an import those to delete. */
+    private static byte[] bytes(Map<TopicPartition, CommittedOffset> offsets, Set<TopicPartition> partitions) {
+        ByteWriter out = new ByteWriter().partitions(new TreeSet<>(offsets.keySet()));
+        new TreeMap<>(offsets)
+                .values()
+                .forEach(each -> out.number(each.offset())
+                        .text(each.metadata())
+                        .number(each.commitTime())
+                        .number(each.term()));
+        return out.partitions(new TreeSet<>(partitions)).toBytes();
+    }
+
+    private static GroupOffsets parse(byte[] data) {
+        ByteReader in = new ByteReader(data);
+        Map<TopicPartition, CommittedOffset> offsets = new TreeMap<>();
+        for (TopicPartition partition : in.partitions()) {
+            offsets.put(partition, new CommittedOffset(in.number(), in.text(), in.number(), in.number()));
+        }
+        return new GroupOffsets(offsets, in.partitions());
+    }
+}

@@ -1,0 +1,248 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.source.Outcome;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.source.SourceGroups;
+import io.gokafka.broker.feature.contract.GroupOffsets;
+import io.gokafka.broker.feature.contract.QueuePositions;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.Marks;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/** Copies the offsets of a link's consumer groups, and the positions of its share groups. For one round. */
+final class GroupCopier {
+    /** How many groups' offsets are in memory at once. */
+    private static final int GROUPS_AT_ONCE = 200;
+
+    private final ImportRound round;
+    private final Source source;
+    private final Set<String> queues = new HashSet<>();
+
+    /** The queues without members, whose finished jobs may be asked for. Empty once the source has refused that. */
+    private final Set<String> idleQueues = new HashSet<>();
+
+    /** The groups with a position in a topic of this round. */
+    private final Set<String> readers = new TreeSet<>();
+
+    /** The groups that read only other topics, or whose positions are unknown. Their settings are not this round's business. */
+    private final Set<String> others = new HashSet<>();
+
+    /**
+     * What the source has told of one group.
+     *
+     * @param <S> the state's values
+     */
+    private record Reading<S>(S state, Set<TopicPartition> partitions) {}
+
+    /** Reads some groups. */
+    private interface Reader<S> {
+        Map<String, Outcome<Reading<S>>> read(List<String> groups) throws InterruptedException;
+    }
+
+    GroupCopier(ImportRound round, Source source) {
+        this.round = round;
+        this.source = source;
+    }
+
+    /** Returns whether the source has listed its groups. */
+    boolean copyPositions() throws InterruptedException {
+        boolean hasOffsets = !round.knows(GroupOffsets.class)
+                || round.attempt(
+                        "the offsets of groups",
+                        () -> copy(
+                                GroupOffsets.class, "offsets", source.groups().list(), this::offsets));
+        boolean hasQueues = !round.knows(QueuePositions.class) || round.attempt("the queues", this::copyQueues);
+        return hasOffsets && hasQueues;
+    }
+
+    private void copyQueues() throws InterruptedException {
+        List<SourceGroups.Group> listed = source.groups().shareGroups();
+        listed.forEach(group -> queues.add(group.id()));
+        listed.stream().filter(group -> !group.hasMembers()).forEach(group -> idleQueues.add(group.id()));
+        copy(QueuePositions.class, "positions", listed, this::positions);
+    }
+
+    private <S> void copy(Class<S> type, String noun, List<SourceGroups.Group> listed, Reader<S> reader)
+            throws InterruptedException {
+        Marks copied = round.copiedParts(type);
+        PlacedGroups placed = round.placedGroups(type);
+        Set<String> busy = listed.stream()
+                .filter(SourceGroups.Group::hasMembers)
+                .map(SourceGroups.Group::id)
+                .collect(Collectors.toSet());
+        boolean mayForget = round.mode() == ImportRound.Mode.FOLLOW && round.hasAllPartitions();
+        for (List<String> some : chunks(round, listed.stream().map(SourceGroups.Group::id), copied)) {
+            Map<String, Reading<S>> readings = relevant(type, noun, reader.read(some), copied);
+            Set<String> present = new TreeSet<>(readings.keySet());
+            present.retainAll(readers);
+            if (round.mode() != ImportRound.Mode.COMPARE) {
+                copied.change(present, List.of());
+            }
+            Set<String> done = ConcurrentHashMap.newKeySet();
+            Set<String> places = ConcurrentHashMap.newKeySet();
+            ClusterCaller.forEach(readings.entrySet(), each -> {
+                String group = each.getKey();
+                noteMembers(group, busy.contains(group), each.getValue());
+                Reading<S> reading = each.getValue();
+                if (round.attempt(what(noun, group), () -> {
+                    List<Finding> findings =
+                            round.importPart(type, group, reading.state(), finding -> placed.judge(group, finding));
+                    places.addAll(placed.marksAfter(group, reading.partitions(), findings));
+                })) {
+                    done.add(group);
+                }
+            });
+            done.removeAll(present);
+            if (round.mode() != ImportRound.Mode.COMPARE) {
+                placed.marks().change(places, mayForget ? placed.marksOf(done) : List.of());
+            }
+            copied.change(List.of(), mayForget ? done : List.of());
+        }
+    }
+
+    /** The groups that have positions in the round's topics, or had some. */
+    private <S> Map<String, Reading<S>> relevant(
+            Class<S> type, String noun, Map<String, Outcome<Reading<S>>> answers, Marks copied)
+            throws InterruptedException {
+        Map<String, Reading<S>> readings = new TreeMap<>();
+        for (Map.Entry<String, Outcome<Reading<S>>> answer : answers.entrySet()) {
+            String group = answer.getKey();
+            boolean isKnown = round.attempt(what(noun, group), () -> {
+                Reading<S> reading = answer.getValue().value();
+                boolean reads = ofRound(reading).findAny().isPresent();
+                if (reads) {
+                    readers.add(group);
+                } else if (!reading.partitions().isEmpty()) {
+                    others.add(group);
+                }
+                if ((reads || copied.all().contains(group))
+                        && (type == GroupOffsets.class || round.hasLevelFor("queue " + group))) {
+                    readings.put(group, reading);
+                }
+            });
+            if (!isKnown) {
+                others.add(group);
+            }
+        }
+        return readings;
+    }
+
+    private void noteMembers(String group, boolean hasMembers, Reading<?> reading) {
+        if (hasMembers && (round.mode() == ImportRound.Mode.PROMOTE || round.mode() == ImportRound.Mode.FORCE)) {
+            Finding.aboutTopics(
+                            Finding.Kind.NOTE,
+                            "Groups still had members at the source, and their later commits are not copied",
+                            group,
+                            ofRound(reading))
+                    .forEach(round::add);
+        }
+    }
+
+    private Stream<TopicPartition> ofRound(Reading<?> reading) {
+        return reading.partitions().stream().filter(partition -> round.copies().containsKey(partition.topic()));
+    }
+
+    private Map<String, Outcome<Reading<GroupOffsets>>> offsets(List<String> groups) {
+        var all = source.groups().offsets(groups);
+        var stable = round.mode() == ImportRound.Mode.PROMOTE
+                ? source.groups().stableOffsets(groups, round.copies().keySet())
+                : all;
+        return each(groups, group -> {
+            Map<TopicPartition, CommittedOffset> offsets = valueOf(stable, group);
+            Set<TopicPartition> partitions = new HashSet<>(valueOf(all, group).keySet());
+            partitions.addAll(offsets.keySet());
+            return new Reading<>(new GroupOffsets(offsets, Set.of()), partitions);
+        });
+    }
+
+    /** Another gokafka exports whole positions, with attempts and pauses. */
+    private Map<String, Outcome<Reading<QueuePositions>>> positions(List<String> groups) throws InterruptedException {
+        Map<String, Outcome<Reading<QueuePositions>>> answers = new TreeMap<>();
+        for (String group : groups) {
+            try {
+                Optional<QueuePositions> exact = round.exported(source, QueuePositions.class, group);
+                if (exact.isEmpty()) {
+                    var starts = source.groups().startOffsets(groups);
+                    return each(groups, id -> reading(withFinishedJobs(id, valueOf(starts, id))));
+                }
+                answers.put(group, new Outcome.Answered<>(reading(exact.get())));
+            } catch (SourceException.Refused e) {
+                answers.put(group, new Outcome.Failed<>(e));
+            }
+        }
+        return answers;
+    }
+
+    private QueuePositions withFinishedJobs(String group, Map<TopicPartition, Long> starts) {
+        Set<TopicPartition> copied = new TreeSet<>(starts.keySet());
+        copied.removeIf(partition -> !round.copies().containsKey(partition.topic()));
+        if (!copied.isEmpty() && idleQueues.contains(group)) {
+            try {
+                return QueuePositions.of(starts, source.groups().finishedJobs(group, copied));
+            } catch (SourceException.Refused e) {
+                idleQueues.clear();
+                round.add(Finding.of(
+                        Finding.Kind.NOTE,
+                        "Workers may repeat the last jobs of queues, because " + e.getMessage(),
+                        ""));
+            }
+        }
+        return QueuePositions.of(starts, List.of());
+    }
+
+    private static Reading<QueuePositions> reading(QueuePositions queue) {
+        return new Reading<>(queue, queue.positions().keySet());
+    }
+
+    /** The groups whose positions were read. */
+    GroupSettingsCopier.Seen seen() {
+        return new GroupSettingsCopier.Seen(queues, readers, others);
+    }
+
+    /** The wanted groups among those of the source and those that were copied. */
+    static List<List<String>> chunks(ImportRound round, Stream<String> ofSource, Marks copied) {
+        return Stream.concat(ofSource, copied.all().stream())
+                .filter(new NamePatterns(round.scope().groups()))
+                .distinct()
+                .sorted()
+                .gather(Gatherers.windowFixed(GROUPS_AT_ONCE))
+                .toList();
+    }
+
+    private static <T> Map<String, Outcome<T>> each(List<String> groups, Function<String, T> read) {
+        Map<String, Outcome<T>> outcomes = new TreeMap<>();
+        for (String group : groups) {
+            try {
+                outcomes.put(group, new Outcome.Answered<>(read.apply(group)));
+            } catch (SourceException e) {
+                outcomes.put(group, new Outcome.Failed<>(e));
+            }
+        }
+        return outcomes;
+    }
+
+    static <T> T valueOf(Map<String, Outcome<T>> outcomes, String group) {
+        return Objects.requireNonNull(outcomes.get(group)).value();
+    }
+
+    static String what(String noun, String group) {
+        return "the " + noun + " of group '" + Printable.text(group) + "'";
+    }
+}

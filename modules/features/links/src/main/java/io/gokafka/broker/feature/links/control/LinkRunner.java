@@ -1,0 +1,239 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.VerifyLink;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.metadata.CopyState;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.Finding;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Does for one link what the metadata's leader has to do. Each link has a thread of its own, so a silent source delays no other link.
+ *
+ * <p>Threading: the worker and {@link #verify} take turns; the other methods are for any thread.
+ */
+final class LinkRunner implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(LinkRunner.class.getName());
+    private static final Duration TICK = Duration.ofMillis(500);
+    private static final Duration WHILE_PROMOTING = Duration.ofMillis(100);
+    private static final Duration TURN_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(10);
+
+    private final UUID id;
+    private final LinkParts parts;
+    private final ClusterCaller cluster;
+    private final SourceConnection source;
+    private final StateCopier state;
+    private final SchemaCopier schemas;
+    private final Promotions promotions;
+    private final Worker worker;
+    private final ReentrantLock turn = new ReentrantLock(true);
+    private final AtomicLong looksWanted = new AtomicLong();
+    private @Nullable LinkSet followedAs;
+    private long followedAt;
+    private volatile long looksDone;
+    private volatile TopicFollower.Followed topics = TopicFollower.Followed.NOTHING;
+    private volatile String listProblem = "";
+    private volatile List<Finding> findings = List.of();
+    private volatile Map<UUID, PromotionRules.Lack> lacks = Map.of();
+    private volatile OptionalLong offsetsCopiedAt = OptionalLong.empty();
+    private String logged = "";
+
+    LinkRunner(LinkSet link, LinkParts parts) {
+        this.id = link.id();
+        this.parts = parts;
+        this.cluster = parts.cluster();
+        this.source = new SourceConnection(parts.sources());
+        this.state = new StateCopier(parts);
+        this.schemas = new SchemaCopier(parts);
+        this.promotions = new Promotions(parts, source, new Promotions.LastCopy() {
+            @Override
+            public List<Finding> copy(LinkSet now, Source open, List<Copy> copies, ImportRound.Mode mode)
+                    throws InterruptedException {
+                ImportRound round = new ImportRound(parts, now, StateCopier.targets(open, copies), mode);
+                var _ = state.copy(round, open);
+                schemas.sync(now, mode).findings().forEach(round::add);
+                return round.findings();
+            }
+
+            @Override
+            public List<Finding> known() {
+                return notes().findings();
+            }
+        });
+        this.worker = Worker.of("link-" + link.name(), TICK, this::pass);
+    }
+
+    void begin() {
+        worker.begin();
+    }
+
+    void wake() {
+        worker.wake();
+    }
+
+    SchemaCopier schemas() {
+        return schemas;
+    }
+
+    LinkNotes notes() {
+        long now = parts.nanos().getAsLong();
+        return new LinkNotes(
+                source.problem().isEmpty() ? listProblem : source.problem(),
+                offsetsCopiedAt.stream()
+                        .map(at -> TimeUnit.NANOSECONDS.toSeconds(now - at))
+                        .findFirst(),
+                topics,
+                Stream.of(findings, schemas.findings(), topics.leftOut())
+                        .flatMap(List::stream)
+                        .toList(),
+                promotions.waits(),
+                lacks);
+    }
+
+    /** Has the source's topics followed now, and waits for that for a limited time. */
+    void followTopics(Duration atMost) throws InterruptedException {
+        long look = looksWanted.incrementAndGet();
+        long deadline = parts.nanos().getAsLong() + atMost.toNanos();
+        worker.wake();
+        while (looksDone < look && parts.nanos().getAsLong() - deadline < 0) {
+            Thread.sleep(POLL);
+        }
+    }
+
+    /** See {@link VerifyLink}. */
+    VerifyLink.Result verify(LinkSet link, Predicate<String> wanted) throws InterruptedException {
+        if (!turn.tryLock(TURN_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the link still waits for its source; try again");
+        }
+        try {
+            return source.read(link, open -> new LinkVerifier(parts, link, open, wanted).run(state, schemas));
+        } catch (SourceException e) {
+            throw LinkErrors.ofSource(e);
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private void pass() throws InterruptedException {
+        Optional<LinkSet> link = cluster.image().links().link(id).filter(_ -> cluster.leads());
+        if (link.isEmpty()) {
+            return;
+        }
+        boolean isPromoting;
+        turn.lockInterruptibly();
+        try {
+            isPromoting = promote(link.get());
+            long sinceFollowed = parts.nanos().getAsLong() - followedAt;
+            // Clients wait for a promotion, so following gives way to it, but not for ever.
+            boolean isDue = !link.get().equals(followedAs)
+                    || looksDone < looksWanted.get()
+                    || sinceFollowed >= parts.interval().toNanos() * (isPromoting ? 3 : 1);
+            if (isDue && !link.get().isPaused()) {
+                follow(link.get());
+            }
+        } finally {
+            turn.unlock();
+        }
+        if (isPromoting) {
+            Thread.sleep(WHILE_PROMOTING);
+            worker.wake();
+        }
+    }
+
+    private boolean promote(LinkSet link) throws InterruptedException {
+        boolean hasPromotions = cluster.image().links().copiesOf(id).stream()
+                .anyMatch(copy -> copy.state() != CopyState.COPYING && copy.state() != CopyState.PROMOTED);
+        try {
+            ClusterImage image = cluster.image();
+            return promotions.pass(
+                    link, Copy.allOf(image, id, hasPromotions ? parts.survey().ask() : Map.of()));
+        } catch (RequestException e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "a promotion of link {0} is tried again: {1}",
+                    link.name(),
+                    e.getMessage());
+            return false;
+        }
+    }
+
+    private void follow(LinkSet link) throws InterruptedException {
+        long look = looksWanted.get();
+        try {
+            topics = source.read(link, open -> new TopicFollower(cluster, parts.clock()).follow(link, open, _ -> true));
+            looksDone = look;
+            source.read(link, open -> {
+                followState(link, open);
+                return true;
+            });
+            listProblem = "";
+        } catch (SourceException | RequestException e) {
+            listProblem = LinkErrors.text(e);
+        }
+        looksDone = look;
+        followedAs = link;
+        followedAt = parts.nanos().getAsLong();
+        logChange(link);
+    }
+
+    private void followState(LinkSet link, Source open) throws InterruptedException {
+        long start = parts.nanos().getAsLong();
+        ClusterImage image = cluster.image();
+        Map<ClusterImage.PartitionKey, CopyStatus> reports = parts.survey().ask();
+        List<Copy> promoted = Copy.promotedOf(image, id, reports);
+        lacks = PromotionRules.lacks(promoted, Copy.presentBounds(open, promoted));
+        List<CopySet> all = image.links().copiesOf(id);
+        if (!all.isEmpty() && all.stream().noneMatch(copy -> copy.state().isCopying())) {
+            offsetsCopiedAt = OptionalLong.empty();
+            return;
+        }
+        List<Copy> copying = Copy.allOf(image, id, reports).stream()
+                .filter(copy -> copy.state().isCopying())
+                .toList();
+        ImportRound round = new ImportRound(parts, link, StateCopier.targets(open, copying), ImportRound.Mode.FOLLOW);
+        boolean hasGroups = state.copy(round, open);
+        findings = round.findings();
+        if (copying.isEmpty() || link.scope().groups().isEmpty()) {
+            offsetsCopiedAt = OptionalLong.empty();
+        } else if (hasGroups) {
+            offsetsCopiedAt = OptionalLong.of(start);
+        }
+        var _ = schemas.sync(link, ImportRound.Mode.FOLLOW);
+    }
+
+    private void logChange(LinkSet link) {
+        if (logged.isEmpty() && !listProblem.isEmpty()) {
+            LOG.log(System.Logger.Level.WARNING, "link {0} cannot read its source: {1}", link.name(), listProblem);
+        } else if (!logged.isEmpty() && listProblem.isEmpty()) {
+            LOG.log(System.Logger.Level.INFO, "link {0} reads its source again", link.name());
+        }
+        logged = listProblem;
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+        source.close();
+        schemas.close();
+    }
+}

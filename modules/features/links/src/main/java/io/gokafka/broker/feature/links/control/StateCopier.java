@@ -1,0 +1,152 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceAccess;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.broker.feature.contract.GroupConfigs;
+import io.gokafka.broker.feature.contract.GroupOffsets;
+import io.gokafka.broker.feature.contract.QueuePositions;
+import io.gokafka.broker.feature.contract.RegistryContent;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.transfer.AclRules;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.ImportTerms;
+import io.gokafka.broker.transfer.PortableState;
+import io.gokafka.broker.transfer.PortableStates;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies what a source has beside topics and schemas: groups, queues, ACLs and quotas. For one thread at a time.
+ *
+ * <p>A source logs each request that it refuses. So the regular rounds repeat such a request only once a minute.
+ */
+final class StateCopier {
+    /** The kinds of state that links read from a source. */
+    private static final Set<Class<?>> KINDS = Set.of(
+            GroupOffsets.class,
+            GroupConfigs.class,
+            QueuePositions.class,
+            RegistryContent.class,
+            AclRules.class,
+            SourceAccess.Quotas.class);
+
+    private static final Duration SELDOM = Duration.ofMinutes(1);
+
+    private record Remembered(List<Finding> findings, long atNanos) {}
+
+    private final LinkParts parts;
+    private @Nullable Remembered refusedSettings;
+    private @Nullable Remembered missingUsers;
+
+    StateCopier(LinkParts parts) {
+        this.parts = parts;
+    }
+
+    /** Throws {@link IllegalStateException} when a feature has portable state that no link would copy. */
+    static void checkKinds(PortableStates states) {
+        for (PortableState<?> state : states.all()) {
+            if (!KINDS.contains(state.type())) {
+                throw new IllegalStateException("links do not read the state " + state.kind() + " of their sources");
+            }
+        }
+    }
+
+    /**
+     * The copies whose positions may be imported. A topic that the source has deleted, or has created anew, says nothing about its copy. A
+     * partition that has stopped is left out, because the source's offsets may mean other records there. So is a partition without a leader.
+     */
+    static Map<String, ImportTerms.Copy> targets(Source source, List<Copy> copies) {
+        Map<String, UUID> ids = new HashMap<>();
+        source.topics().list().forEach(topic -> ids.put(topic.name(), topic.id()));
+        Map<String, ImportTerms.Copy> targets = new TreeMap<>();
+        for (Copy copy : copies) {
+            if (Stream.ofNullable(ids.get(copy.name())).anyMatch(copy::isOf)) {
+                Map<Integer, Long> ends = copy.partitions().stream()
+                        .filter(status -> status.state() != CopyStatus.State.STOPPED)
+                        .collect(Collectors.toMap(CopyStatus::partition, CopyStatus::end));
+                targets.put(copy.name(), new ImportTerms.Copy(copy.id(), ends));
+            }
+        }
+        return targets;
+    }
+
+    /** Returns whether the positions of all groups were copied. The round has the findings. */
+    boolean copy(ImportRound round, Source source) throws InterruptedException {
+        boolean hasGroups = true;
+        if (!round.scope().groups().isEmpty() && !round.copies().isEmpty()) {
+            GroupCopier groups = new GroupCopier(round, source);
+            boolean isListed = groups.copyPositions();
+            hasGroups = round.findings().stream().noneMatch(Findings::isLack);
+            if (isListed && round.knows(GroupConfigs.class) && !repeat(refusedSettings, round)) {
+                var _ = round.attempt("the settings of groups", () -> {
+                    List<Finding> refused = new GroupSettingsCopier(round, source, groups.seen()).copy();
+                    refusedSettings = refused.isEmpty() ? null : remember(refused);
+                });
+            }
+        }
+        copyAccess(round, source);
+        return hasGroups;
+    }
+
+    private void copyAccess(ImportRound round, Source source) throws InterruptedException {
+        if (round.scope().copiesAcls()) {
+            var _ = round.attempt("the ACLs", () -> {
+                AclRules acls = round.exported(source, AclRules.class, PortableState.WHOLE)
+                        .orElseGet(() -> new AclRules(source.access().acls(), false));
+                round.importPart(AclRules.class, PortableState.WHOLE, acls);
+            });
+        }
+        if (round.scope().copiesQuotas()) {
+            var _ = round.attempt(
+                    "the quotas",
+                    () -> round.importPart(
+                            SourceAccess.Quotas.class,
+                            PortableState.WHOLE,
+                            source.access().quotas()));
+        }
+        if (!repeat(missingUsers, round)) {
+            List<Finding> users = missingUsers(parts.cluster(), source).stream()
+                    .map(user -> Finding.of(Finding.Kind.NOTE, LeftOut.PASSWORDS, user))
+                    .toList();
+            users.forEach(round::add);
+            missingUsers = remember(users);
+        }
+    }
+
+    /** The users who have a password at the source and none here. A source tells its users only to its administrators. */
+    static List<String> missingUsers(ClusterCaller cluster, Source source) {
+        Set<String> here = Set.copyOf(cluster.kernel().security().users().names());
+        try {
+            return source.access().users().stream()
+                    .filter(user -> !here.contains(user))
+                    .toList();
+        } catch (SourceException e) {
+            return List.of();
+        }
+    }
+
+    private Remembered remember(List<Finding> findings) {
+        return new Remembered(findings, parts.nanos().getAsLong());
+    }
+
+    /** Gives a regular round the findings of a recent one, in the place of a new question. */
+    private boolean repeat(@Nullable Remembered last, ImportRound round) {
+        if (last == null
+                || round.mode() != ImportRound.Mode.FOLLOW
+                || parts.nanos().getAsLong() - last.atNanos() > SELDOM.toNanos()) {
+            return false;
+        }
+        last.findings().forEach(round::add);
+        return true;
+    }
+}

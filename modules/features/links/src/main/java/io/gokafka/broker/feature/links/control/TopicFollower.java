@@ -1,0 +1,162 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.source.Outcome;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.source.SourceTopics;
+import io.gokafka.broker.feature.links.source.SourceExports;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.broker.transfer.Finding;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates the copies of a link's topics, and gives them the partitions and the settings that the source has. For the metadata's leader. */
+record TopicFollower(ClusterCaller cluster, InstantSource clock) {
+    private static final System.Logger LOG = System.getLogger(TopicFollower.class.getName());
+
+    /**
+     * What following has come to.
+     *
+     * @param problems by name, why a topic is not copied or not followed
+     * @param gone the copies whose topics the source has deleted
+     * @param leftOut the settings that the copies lack
+     */
+    record Followed(Map<String, String> problems, Set<String> gone, List<Finding> leftOut) {
+        static final Followed NOTHING = new Followed(Map.of(), Set.of(), List.of());
+    }
+
+    /**
+     * Follows the source once. A topic that the source has deleted stays as it is.
+     *
+     * @param wanted which of the source's topics to look at
+     * @throws SourceException when the source does not list its topics
+     */
+    Followed follow(LinkSet link, Source source, Predicate<String> wanted) throws InterruptedException {
+        Map<String, Copy> copies = new HashMap<>();
+        Copy.allOf(cluster.image(), link.id(), Map.of()).forEach(copy -> copies.put(copy.name(), copy));
+        Set<String> finished = cluster.image().links().copiesOf(link.id()).stream()
+                .filter(copy -> !copy.state().isCopying())
+                .map(CopySet::name)
+                .collect(Collectors.toSet());
+        List<SourceTopics.Topic> topics = source.topics().list().stream()
+                .filter(NamePatterns.topicsOf(link.scope()).or(topic -> copies.containsKey(topic.name())))
+                .filter(topic -> wanted.test(topic.name()) && !finished.contains(topic.name()))
+                .toList();
+        Set<String> absent = new TreeSet<>(copies.keySet());
+        absent.removeIf(name -> !wanted.test(name) || finished.contains(name));
+        topics.forEach(topic -> absent.remove(topic.name()));
+        Map<String, Outcome<SourceTopics.Settings>> settings = source.topics()
+                .settings(Stream.concat(topics.stream().map(SourceTopics.Topic::name), absent.stream())
+                        .toList());
+        boolean hasSchemas = !topics.isEmpty() && copiesSchemas(link.scope(), cluster.image(), source);
+        Followed followed = new Followed(new TreeMap<>(), new TreeSet<>(), new ArrayList<>());
+        for (SourceTopics.Topic topic : topics) {
+            try {
+                SourceTopics.Settings own =
+                        Objects.requireNonNull(settings.get(topic.name())).value();
+                followed.leftOut().addAll(CopiedSettings.of(own, hasSchemas).findings(topic.name()));
+                Copy copy = copies.get(topic.name());
+                if (copy == null) {
+                    create(link, topic, own, hasSchemas);
+                } else if (copy.isOf(topic.id())) {
+                    update(copy, topic, own, hasSchemas);
+                } else {
+                    noteGone(followed, topic.name(), "has deleted the topic, and created another of the same name");
+                }
+            } catch (SourceException | RequestException e) {
+                followed.problems().put(topic.name(), LinkErrors.text(e));
+            }
+        }
+        absent.forEach(name -> explain(followed, name, Objects.requireNonNull(settings.get(name))));
+        return followed;
+    }
+
+    /** Whether a link's topics may demand schema ids, because the link copies the schemas. */
+    static boolean copiesSchemas(LinkScope scope, ClusterImage image, Source source) {
+        return !scope.skipsSchemas()
+                && image.level().includes(FeatureLevel.STANDBY)
+                && SourceExports.hasRegistry(source);
+    }
+
+    /** A list also lacks the topics that the link's user may not describe. */
+    private static void explain(Followed followed, String absent, Outcome<SourceTopics.Settings> answer) {
+        if (answer instanceof Outcome.Failed<SourceTopics.Settings>(SourceException failure)) {
+            if (failure instanceof SourceException.Refused refusal
+                    && refusal.reason() == SourceException.Reason.MISSING) {
+                noteGone(followed, absent, "has deleted the topic");
+            } else {
+                followed.problems().put(absent, LinkErrors.text(failure));
+            }
+        }
+    }
+
+    private static void noteGone(Followed followed, String topic, String what) {
+        followed.gone().add(topic);
+        followed.problems()
+                .put(
+                        topic,
+                        "the source " + what + ": delete the copy by 'gokafka topics delete " + topic
+                                + "', or keep the copy by a promotion with --topics " + topic + " --force");
+    }
+
+    private void create(LinkSet link, SourceTopics.Topic topic, SourceTopics.Settings settings, boolean hasSchemas)
+            throws InterruptedException {
+        if (cluster.image().topic(topic.name()).isPresent()) {
+            throw new RequestException(
+                    ErrorCode.TOPIC_EXISTS,
+                    "a topic of this name exists here already: delete it here, or leave it out by"
+                            + " 'gokafka links alter " + link.name() + " --exclude'");
+        }
+        Optional<UUID> sourceId = Optional.of(topic.id()).filter(id -> !id.equals(SourceTopics.NO_ID));
+        int factor = link.scope().replicationFactor();
+        ClusterMetadata metadata = cluster.kernel().metadata();
+        CreateTopic trial = new CreateTopic(topic.name(), topic.partitions(), factor, Map.of(), true);
+        int replicas = cluster.committed(metadata.createTopic(trial))
+                .initialVoters()
+                .getFirst()
+                .size();
+        CreateTopic request = new CreateTopic(
+                topic.name(),
+                topic.partitions(),
+                factor,
+                CopiedSettings.ofNewCopy(settings, hasSchemas, replicas),
+                false);
+        var _ = cluster.committed(metadata.createCopy(request, link.id(), sourceId));
+        LOG.log(System.Logger.Level.INFO, "link {0} copies the topic {1}", link.name(), topic.name());
+    }
+
+    private void update(Copy copy, SourceTopics.Topic topic, SourceTopics.Settings settings, boolean hasSchemas)
+            throws InterruptedException {
+        if (topic.partitions() > copy.partitionCount()) {
+            var _ = cluster.committed(cluster.kernel().metadata().growCopy(copy.id(), topic.partitions()));
+        }
+        CopiedSettings followed = CopiedSettings.of(settings, hasSchemas);
+        TopicConfig.Retention usual = cluster.kernel().metadata().defaultRetention();
+        if (!LinkDecisions.configure(cluster.image(), copy.id(), followed, usual, clock.millis())
+                .isEmpty()) {
+            cluster.change(image -> LinkDecisions.configure(image, copy.id(), followed, usual, clock.millis()));
+        }
+    }
+}

@@ -1,0 +1,193 @@
+package io.gokafka.broker.feature.management;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.request.AlterLogLevels;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.security.ThrottledRequests;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.config.IdentityKeys;
+import io.gokafka.broker.config.MonitoringKeys;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.extension.LostBrokersInService;
+import io.gokafka.broker.feature.contract.BalanceReport;
+import io.gokafka.broker.feature.contract.GroupUsage;
+import io.gokafka.broker.feature.contract.LinksReport;
+import io.gokafka.broker.feature.contract.QueueUsage;
+import io.gokafka.broker.feature.management.console.Backend;
+import io.gokafka.broker.feature.management.console.SchemaCache;
+import io.gokafka.broker.feature.management.console.Site;
+import io.gokafka.broker.feature.management.incident.IncidentWatch;
+import io.gokafka.broker.feature.management.incident.PauseWatch;
+import io.gokafka.broker.feature.management.metrics.IncidentMetrics;
+import io.gokafka.broker.feature.management.metrics.LogLevels;
+import io.gokafka.broker.feature.management.metrics.Meters;
+import io.gokafka.broker.feature.management.metrics.MetricsPage;
+import io.gokafka.broker.feature.management.survey.ClientConcerns;
+import io.gokafka.broker.feature.management.survey.Denials;
+import io.gokafka.broker.feature.management.survey.LocalUsage;
+import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.feature.management.survey.Surveyor;
+import io.gokafka.broker.feature.management.survey.TransactionSurvey;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.security.access.Changes;
+import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.transfer.FeatureState;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The console and its API, metrics, the survey of the cluster, the log of incidents, and log levels. The settings are the {@link MonitoringKeys}; every broker knows them,
+ * because {@code BrokerKeys.all()} is released with them.
+ */
+public final class ManagementFeature implements BrokerFeature {
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(4);
+
+    @Override
+    public void addRules(FeatureRules rules) {
+        rules.add(
+                DescribeStatus.class,
+                (r, who) -> who.needs(Right.cluster(Operation.DESCRIBE)).ask(r));
+        rules.add(DescribeUsage.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(
+                AlterLogLevels.class,
+                (r, who) -> r.levels().isEmpty()
+                        ? who.needs(Right.cluster(Operation.DESCRIBE_CONFIGS)).ask(r)
+                        : who.changes(Right.cluster(Operation.ALTER_CONFIGS), auditLines(r))
+                                .ask(r));
+    }
+
+    private static Stream<String> auditLines(AlterLogLevels request) {
+        return request.levels().entrySet().stream()
+                .map(each -> Changes.trial(request.validateOnly())
+                        + Changes.setting(each.getKey(), Optional.of(each.getValue())));
+    }
+
+    /** Figures and incidents are about the brokers of this cluster. */
+    @Override
+    public FeatureState state() {
+        return FeatureState.NONE;
+    }
+
+    @Override
+    public Instance create(Settings settings, TopicDirectory topics) {
+        return new Management(
+                settings, topics, new Meters(settings.get(MonitoringKeys.METRICS), topics), new LogLevels(settings));
+    }
+
+    private record Management(Settings settings, TopicDirectory topics, Meters meters, LogLevels levels)
+            implements Instance {
+        @Override
+        public Requests watch(Requests requests) {
+            return meters.watch(requests);
+        }
+
+        @Override
+        public Consensus watch(Consensus consensus) {
+            return meters.watch(consensus);
+        }
+
+        @Override
+        public Security watch(String transport, Security security) {
+            return meters.watch(transport, security);
+        }
+
+        @Override
+        public void install(FeatureContext context) {
+            KernelServices kernel = context.kernel();
+            BrokerSecurity security = kernel.security();
+            InstantSource clock = InstantSource.system();
+            GroupUsage groups = context.find(GroupUsage.class).orElse(List::of);
+            LocalUsage usage = new LocalUsage(
+                    kernel.version(),
+                    kernel.hosted(),
+                    groups,
+                    kernel.space(),
+                    kernel.directory().disks(),
+                    meters::traffic,
+                    security,
+                    context.find(LostBrokersInService.class).orElse(Set::of),
+                    () -> Optional.of(kernel.metadata().image().level())
+                            .filter(_ -> settings.get(IdentityKeys.HOLD_FEATURE_LEVEL)),
+                    clock);
+            Surveyor surveyor = new Surveyor(
+                    new Surveyor.Sources(
+                            kernel.self(),
+                            kernel.metadata(),
+                            kernel.directory(),
+                            usage,
+                            kernel.peers(),
+                            context.find(BalanceReport.class).orElse(Optional::empty),
+                            context.find(LinksReport.class).orElse(List::of),
+                            context.find(QueueUsage.class).orElse(List::of),
+                            clock),
+                    meters.isOn());
+            context.addJob(surveyor.job());
+            IncidentWatch incidents = new IncidentWatch(kernel);
+            PauseWatch pauses = new PauseWatch();
+            context.addJob(incidents.job());
+            context.addJob(pauses.job());
+
+            ClientConcerns concerns = new ClientConcerns(
+                    surveyor.history(),
+                    new TransactionSurvey(kernel.metadata()::image, kernel.directory()::brokers, kernel.peers()),
+                    clock);
+
+            RequestRouter router = context.requests();
+            router.addBlocking(DescribeUsage.class, (_, _) -> usage.describe());
+            router.addBlocking(DescribeStatus.class, (_, client) -> {
+                Denials denials = new Denials(security.ports().rights(), client);
+                Survey survey = surveyor.fresh(STATUS_TIMEOUT);
+                return ClientConcerns.added(denials.status(survey), concerns.of(survey, denials));
+            });
+            router.addBlocking(AlterLogLevels.class, (request, _) -> levels.alter(request));
+
+            MetricsPage metrics = new MetricsPage(
+                    kernel.self(),
+                    meters,
+                    surveyor,
+                    usage,
+                    security,
+                    kernel.reports()::electionsWon,
+                    context.metrics(),
+                    new IncidentMetrics(
+                            incidents, pauses, groups, kernel.directory().otherClusters()));
+            SchemaCache schemas =
+                    new SchemaCache(context.find(SchemaFormats.class).orElseThrow());
+            context.addRoutes(new Site(settings, backend(kernel, surveyor, clock, concerns, schemas), metrics)::answer);
+        }
+
+        private Backend backend(
+                KernelServices kernel,
+                Surveyor surveyor,
+                InstantSource clock,
+                ClientConcerns concerns,
+                SchemaCache schemas) {
+            BrokerSecurity security = kernel.security();
+            Requests cluster = kernel.caller().wholeCluster(meters.watch(kernel.router()));
+            return new Backend(
+                    kernel.self(),
+                    new ThrottledRequests(security.guard(cluster, topics), security.quotas()),
+                    security.ports(),
+                    surveyor,
+                    kernel.metadata()::image,
+                    kernel.directory(),
+                    clock,
+                    concerns,
+                    schemas);
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.feature.management.survey.Denials;
+import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.search.AnyCase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * One request to the API, by a client that was let in.
+ *
+ * @param name the topic, group, broker or user in its path
+ */
+record Call(Backend backend, RequestContext client, HttpRequest request, String name, Fields fields) {
+    /** The answer to a change that has nothing more to tell. */
+    static final Map<String, Object> DONE = Map.of();
+
+    private static final Duration FOR_SURVEY = Duration.ofMillis(300);
+    private static final int AT_ONCE = 64;
+
+    /** Asks the cluster, with the client's rights. */
+    <R extends Response> R ask(Request<R> question) {
+        return await(backend.requests().submit(question, client));
+    }
+
+    /** Does something that waits for each of many, side by side. The results have the same order. */
+    static <T, R> List<R> each(Collection<T> all, Function<T, R> action) {
+        List<R> results = new ArrayList<>();
+        all.stream()
+                .gather(Gatherers.windowFixed(AT_ONCE))
+                .forEach(some -> some.stream()
+                        .map(one -> CompletableFuture.supplyAsync(() -> action.apply(one), Thread::startVirtualThread))
+                        .toList()
+                        .forEach(answer -> results.add(await(answer))));
+        return results;
+    }
+
+    /** Runs work that grows with the request or with the cluster. See {@link HttpRequest.Peer#compute}. */
+    <T> T compute(Supplier<T> work) {
+        return request.peer().compute(work);
+    }
+
+    Denials denials() {
+        return new Denials(backend.security().rights(), client);
+    }
+
+    boolean has(Right right) {
+        return backend.security().rights().has(client, right);
+    }
+
+    boolean seesTopic(String topic) {
+        return has(Right.topic(Operation.DESCRIBE, topic));
+    }
+
+    boolean seesGroup(String group) {
+        return has(Right.group(Operation.DESCRIBE, group));
+    }
+
+    void needs(Right right) {
+        backend.security().rights().check(client, right, "Console").ifPresent(refusal -> {
+            throw refusal.toException();
+        });
+    }
+
+    /** The figures of everything, regardless of the user's rights. */
+    Survey survey() throws InterruptedException {
+        return backend.surveyor().fresh(FOR_SURVEY);
+    }
+
+    /** A topic as it is now, if it exists and the client may see it. */
+    Metadata.Topic topic(String topic) {
+        Metadata.Result found = ask(new Metadata(List.of(topic), false, false));
+        Failure failure = found.failures().get(topic);
+        if (failure != null) {
+            throw failure.toException();
+        }
+        return found.topics().getFirst();
+    }
+
+    /** One page of a list, by the fields {@code search}, {@code offset} and {@code limit}. The stream runs in {@link #compute}. */
+    <T> Page<T> page(Stream<T> all, Function<T, String> searched) {
+        String search = fields.text("search").orElse("").strip();
+        int offset = fields.integer("offset", 0, Integer.MAX_VALUE).orElse(0);
+        int limit = fields.integer("limit", 1, 1000).orElse(50);
+        List<T> found = compute(() -> {
+            AnyCase finds = new AnyCase(search);
+            return all.filter(each -> search.isEmpty() || finds.test(searched.apply(each)))
+                    .toList();
+        });
+        return new Page<>(
+                found.size(), offset, found.stream().skip(offset).limit(limit).toList());
+    }
+
+    /** The order that the field {@code sort} asks for: as it is, which is by name, or by a figure with the largest first. */
+    <T> Comparator<T> order(Map<String, ToDoubleFunction<T>> figures) {
+        String chosen = fields.choice(
+                "sort",
+                Stream.concat(Stream.of("name"), figures.keySet().stream().sorted())
+                        .toList());
+        return Comparator.comparingDouble(figures.getOrDefault(chosen, _ -> 0)).reversed();
+    }
+
+    private static <R> R await(CompletableFuture<R> answer) {
+        try {
+            return answer.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RequestException refused ? refused : e;
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.gokafka.broker.feature.management.metrics;
+
+import io.gokafka.broker.extension.Exposition;
+import io.gokafka.broker.feature.management.survey.GroupLag;
+import io.gokafka.broker.feature.management.survey.PartitionFigures;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** Groups and partitions under the names and labels of kafka_exporter, so that alerts and dashboards for it fit. */
+record ExporterMetrics(Exposition out) {
+    private static final String GROUP = "consumergroup";
+    private static final String TOPIC = "topic";
+    private static final String PARTITION = "partition";
+
+    void groups(List<GroupLag> groups) {
+        out.gauge("kafka_consumergroup_members", "Members of a group.");
+        groups.forEach(group -> out.add(group.members(), GROUP, group.name()));
+        positions(groups, "kafka_consumergroup_current_offset", "The committed offset", GroupLag.Position::offset);
+        positions(
+                groups,
+                "kafka_consumergroup_lag",
+                "The high watermark less the committed offset, or less the log's start if that is higher",
+                GroupLag.Position::lag);
+        out.gauge(
+                "gokafka_consumergroup_deleted_unread",
+                "Offsets between a group's committed offsets and the logs' starts.");
+        groups.forEach(group -> group.sumByTopic(GroupLag.Position::deleted)
+                .forEach((topic, sum) -> out.add(sum, GROUP, group.name(), TOPIC, topic)));
+    }
+
+    private void positions(List<GroupLag> groups, String name, String help, ToLongFunction<GroupLag.Position> value) {
+        out.gauge(name, help + ".");
+        groups.forEach(group -> group.positions()
+                .forEach(each -> out.add(
+                        value.applyAsLong(each),
+                        GROUP,
+                        group.name(),
+                        PARTITION,
+                        Integer.toString(each.partition()),
+                        TOPIC,
+                        each.topic())));
+        out.untyped(name + "_sum", help + ", summed over a topic."); // promtool refuses gauges of such a name
+        groups.forEach(group ->
+                group.sumByTopic(value).forEach((topic, sum) -> out.add(sum, GROUP, group.name(), TOPIC, topic)));
+    }
+
+    void partitions(List<PartitionFigures> partitions) {
+        each(partitions, "kafka_topic_partition_current_offset", "The high watermark.", PartitionFigures::end);
+        each(partitions, "kafka_topic_partition_oldest_offset", "The first offset.", PartitionFigures::start);
+        each(
+                partitions,
+                "kafka_topic_partition_replicas",
+                "Replicas.",
+                p -> p.state().replicas().size());
+        each(
+                partitions,
+                "kafka_topic_partition_in_sync_replica",
+                "Replicas that are in sync.",
+                p -> p.state().available().size());
+        each(
+                partitions,
+                "kafka_topic_partition_under_replicated_partition",
+                "1 when a replica is missing.",
+                p -> p.isUnderReplicated() ? 1 : 0);
+        each(
+                partitions,
+                "kafka_topic_partition_leader_is_preferred",
+                "1 when the first replica leads.",
+                p -> p.state().replicas().stream().findFirst().equals(p.state().leader()) ? 1 : 0);
+        each(partitions, "gokafka_partition_size_bytes", "The size of the largest replica.", PartitionFigures::bytes);
+    }
+
+    private void each(
+            List<PartitionFigures> partitions, String name, String help, ToLongFunction<PartitionFigures> value) {
+        out.gauge(name, help);
+        partitions.forEach(p -> out.add(
+                value.applyAsLong(p), PARTITION, Integer.toString(p.state().partition()), TOPIC, p.topic()));
+    }
+}

@@ -1,0 +1,166 @@
+package io.gokafka.broker.feature.management.metrics;
+
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.SharedPartition;
+import io.gokafka.api.security.AddressLimit;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.extension.Exposition;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a broker counts while it works. It wraps the parts that it watches, so they know nothing of it, and with {@code metrics=false}
+ * nothing is left in their way.
+ *
+ * <p>Threading: safe for use by several threads. Counting takes no lock.
+ */
+public final class Meters {
+    private record OfRequests(Histogram durations, Map<ErrorCode, LongAdder> errors) {}
+
+    private record OfTopic(Optional<UUID> id, LongAdder recordsIn, LongAdder bytesIn, LongAdder bytesOut) {}
+
+    private final boolean isOn;
+    private final TopicDirectory known;
+    private final Map<Class<?>, OfRequests> requests = new HashMap<>();
+    private final Map<String, OfTopic> topics = new ConcurrentHashMap<>();
+    private final Map<String, LongAdder> connections = new ConcurrentSkipListMap<>();
+    private final Histogram syncs = new Histogram();
+
+    /** Makes them; traffic is counted for topics that exist. */
+    public Meters(boolean isOn, TopicDirectory known) {
+        this.isOn = isOn;
+        this.known = known;
+        for (Class<?> kind : Request.class.getPermittedSubclasses()) {
+            requests.put(kind, new OfRequests(new Histogram(), new ConcurrentSkipListMap<>()));
+        }
+    }
+
+    /** Whether anything is counted. */
+    public boolean isOn() {
+        return isOn;
+    }
+
+    /** Counts the requests to a broker. */
+    public Requests watch(Requests broker) {
+        return isOn ? new MeteredRequests(broker, this) : broker;
+    }
+
+    /** Times the syncs that consensus makes. */
+    public Consensus watch(Consensus consensus) {
+        return isOn ? new MeteredConsensus(consensus, syncs) : consensus;
+    }
+
+    /** Counts the connections that a transport admits. */
+    public Security watch(String transport, Security security) {
+        LongAdder open = connections.computeIfAbsent(transport, _ -> new LongAdder());
+        AddressLimit counting = new CountedConnections(security.connections(), open);
+        return new Security(
+                security.mode(), security.tls(), security.logins(), security.rights(), security.quotas(), counting);
+    }
+
+    void answered(Request<?> request, long nanos, @Nullable Response answer, @Nullable Throwable fault) {
+        OfRequests kind = Objects.requireNonNull(requests.get(request.getClass()));
+        kind.durations().add(nanos);
+        if (answer instanceof Fetch.Result fetched) {
+            for (Fetch.PartitionResult partition : fetched.partitions()) {
+                if (partition.records().size() > 0) {
+                    topic(partition.topic()).bytesOut().add(partition.records().size());
+                }
+            }
+        } else if (answer instanceof ShareFetch.Result acquired) {
+            for (ShareFetch.PartitionResult partition : acquired.partitions()) {
+                if (partition.records().size() > 0) {
+                    SharedPartition name = partition.partition();
+                    name.topicId()
+                            .map(id -> known.find(id).map(TopicDirectory.Topic::name))
+                            .orElse(Optional.of(name.topic()))
+                            .ifPresent(topic -> topic(topic)
+                                    .bytesOut()
+                                    .add(partition.records().size()));
+                }
+            }
+        } else if (answer != null && request instanceof Produce produce) {
+            OfTopic topic = topic(produce.topicId()
+                    .flatMap(known::find)
+                    .map(TopicDirectory.Topic::name)
+                    .orElse(produce.topic()));
+            topic.recordsIn().add(produce.batch().recordCount());
+            topic.bytesIn().add(produce.batch().sizeInBytes());
+        } else if ((fault instanceof CompletionException ? fault.getCause() : fault)
+                instanceof RequestException refused) {
+            kind.errors().computeIfAbsent(refused.code(), _ -> new LongAdder()).increment();
+        }
+    }
+
+    private Optional<UUID> idOf(String name) {
+        return known.find(name).map(TopicDirectory.Topic::id);
+    }
+
+    private OfTopic topic(String name) {
+        OfTopic counted = topics.get(name);
+        return counted != null
+                ? counted
+                : topics.computeIfAbsent(
+                        name, _ -> new OfTopic(idOf(name), new LongAdder(), new LongAdder(), new LongAdder()));
+    }
+
+    /** The traffic since the start, by topic. Forgets topics that were deleted. */
+    public Map<String, DescribeUsage.Traffic> traffic() {
+        topics.entrySet()
+                .removeIf(each ->
+                        each.getValue().id().isEmpty() || !each.getValue().id().equals(idOf(each.getKey())));
+        Map<String, DescribeUsage.Traffic> all = new HashMap<>();
+        topics.forEach((name, topic) -> all.put(
+                name,
+                new DescribeUsage.Traffic(
+                        topic.recordsIn().doubleValue(),
+                        topic.bytesIn().doubleValue(),
+                        topic.bytesOut().doubleValue())));
+        return all;
+    }
+
+    void writeTo(Exposition out, Predicate<String> isHiddenTopic) {
+        Map<String, OfRequests> kinds = new TreeMap<>();
+        requests.forEach((kind, counted) -> kinds.put(kind.getSimpleName(), counted));
+        kinds.values().removeIf(counted -> counted.durations().isEmpty());
+        out.histogram(
+                "gokafka_request_duration_seconds",
+                "Time until a request is answered, with what it asks to wait. A Produce is one batch.");
+        kinds.forEach((kind, counted) -> counted.durations().writeTo(out, "request", kind));
+        out.counter("gokafka_request_errors_total", "Requests that failed as a whole.");
+        kinds.forEach((kind, counted) ->
+                counted.errors().forEach((code, count) -> out.add(count.sum(), "request", kind, "error", code.name())));
+        syncs.writeTo(
+                out.histogram("gokafka_log_sync_duration_seconds", "Time until a replica has its appends on disk."));
+        out.gauge("gokafka_connections", "Open connections of clients.");
+        connections.forEach((transport, count) -> out.add(count.sum(), "transport", transport));
+        Map<String, DescribeUsage.Traffic> traffic = new TreeMap<>(traffic());
+        traffic.keySet().removeIf(isHiddenTopic);
+        out.counter("gokafka_topic_records_in_total", "Records that clients have produced to this broker.");
+        traffic.forEach((topic, counted) -> out.add(counted.recordsIn(), "topic", topic));
+        out.counter("gokafka_topic_in_bytes_total", "Bytes of those records, as they are stored.");
+        traffic.forEach((topic, counted) -> out.add(counted.bytesIn(), "topic", topic));
+        out.counter("gokafka_topic_out_bytes_total", "Bytes that clients have fetched from this broker.");
+        traffic.forEach((topic, counted) -> out.add(counted.bytesOut(), "topic", topic));
+    }
+}

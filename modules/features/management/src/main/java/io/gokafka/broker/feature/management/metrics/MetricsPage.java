@@ -1,0 +1,163 @@
+package io.gokafka.broker.feature.management.metrics;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.request.DescribeStatus;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.extension.Exposition;
+import io.gokafka.broker.extension.FeatureMetrics;
+import io.gokafka.broker.feature.management.survey.Denials;
+import io.gokafka.broker.feature.management.survey.LocalUsage;
+import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.feature.management.survey.Surveyor;
+import io.gokafka.broker.feature.management.survey.TopicFigures;
+import io.gokafka.broker.http.HttpAnswer;
+import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.security.BrokerSecurity;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * {@code /metrics}. It asks nobody: what needs other brokers comes from the last {@link Survey}. A group is told by its coordinator, and a
+ * partition by its leader, so that sums over all brokers count each once.
+ *
+ * @param elections how many this broker has won
+ */
+public record MetricsPage(
+        BrokerId self,
+        Meters meters,
+        Surveyor surveyor,
+        LocalUsage usage,
+        BrokerSecurity security,
+        LongSupplier elections,
+        List<FeatureMetrics> features,
+        IncidentMetrics incidents) {
+    /** The page without the topics and groups that the client is denied. A large page takes megabytes and CPU time. */
+    public HttpAnswer answer(HttpRequest request, Denials denials) {
+        Map<String, String> parameters = request.parameters();
+        Exposition out = new Exposition(request.header("accept").contains("application/openmetrics-text"));
+        Survey survey = denials.filter(surveyor.latest());
+        boolean whole = isAsked(parameters, "cluster");
+        meters.writeTo(out, denials::hidesTopic);
+        ProcessMetrics.writeTo(out);
+        MemoryMetrics.writeTo(MemoryAccount.HEAP, out);
+        broker(out);
+        incidents.writeTo(out);
+        if (survey.time() > 0) {
+            cluster(survey, out);
+            topics(survey, whole, out);
+        }
+        FeatureMetrics.Surveyed surveyed = new FeatureMetrics.Surveyed(
+                survey.time(),
+                Optional.of(survey).filter(last -> last.time() > 0).map(Survey::status),
+                survey.queues().groups().values().stream()
+                        .filter(group -> whole || group.coordinator().equals(self))
+                        .flatMap(group -> group.partitions().stream())
+                        .toList());
+        features.forEach(feature -> feature.writeTo(out, surveyed));
+        ExporterMetrics exporter = new ExporterMetrics(out);
+        exporter.groups(survey.groups().values().stream()
+                .filter(group -> whole || group.coordinator().equals(self))
+                .toList());
+        if (isAsked(parameters, "partitions")) {
+            exporter.partitions(survey.partitions()
+                    .filter(each -> each.isKnown() && (whole || each.isLedBy(self)))
+                    .toList());
+        }
+        return out.toAnswer();
+    }
+
+    private static boolean isAsked(Map<String, String> parameters, String parameter) {
+        String value = parameters.getOrDefault(parameter, "false");
+        if (!value.matches("true|false")) {
+            throw new RequestException(ErrorCode.INVALID_REQUEST, "the parameter " + parameter + " is true or false");
+        }
+        return value.equals("true");
+    }
+
+    private void broker(Exposition out) {
+        DescribeUsage.Disk disk = usage.disk();
+        out.gauge("gokafka_build_info", "The broker and its version.")
+                .add(1, "broker", self.value(), "version", usage.version());
+        out.gauge("gokafka_disk_size_bytes", "The size of the disk of the data directory.")
+                .add(disk.total());
+        out.gauge("gokafka_disk_free_bytes", "What is free on it.").add(disk.free());
+        out.gauge("gokafka_disk_stalled", "1 while the disk of the data directory does not answer.")
+                .add(usage.stalledDisks().contains(self) ? 1 : 0);
+        out.gauge("gokafka_disk_set_aside_bytes", "What this broker has set aside instead of deleting it.")
+                .add(disk.setAside());
+        out.gauge("gokafka_disk_reserve_bytes", "Records are refused while less than this is free.")
+                .add(disk.reserve());
+        out.counter("gokafka_elections_won_total", "How often this broker has become the leader of a partition.")
+                .add(elections.getAsLong());
+        out.counter("gokafka_security_refusals_total", "Logins, connections and rights that were refused.")
+                .add(security.refusals());
+        security.certificateExpiry()
+                .ifPresent(expiry -> out.gauge(
+                                "gokafka_certificate_expiry_timestamp_seconds",
+                                "When the certificate of this broker expires.")
+                        .add(expiry.getEpochSecond()));
+    }
+
+    private void cluster(Survey survey, Exposition out) {
+        DescribeStatus.Result status = survey.status();
+        long alive = status.brokers().stream()
+                .filter(broker -> broker.info().alive())
+                .count();
+        out.gauge("gokafka_survey_timestamp_seconds", "When lag and the figures of the cluster were collected.")
+                .add(survey.time() / 1000);
+        out.gauge("kafka_brokers", "Brokers that this one reaches, itself included.")
+                .add(alive);
+        out.gauge("gokafka_cluster_brokers_down", "Brokers that it does not reach.")
+                .add(status.brokers().size() - alive);
+        out.gauge("gokafka_broker_reachable", "1 when this broker reaches the member.");
+        status.brokers()
+                .forEach(each -> out.add(
+                        each.info().alive() ? 1 : 0, "member", each.info().id().value()));
+        out.gauge("gokafka_cluster_metadata_has_leader", "1 when it knows a leader of the metadata.")
+                .add(survey.hasMetadataLeader() ? 1 : 0);
+        out.gauge("gokafka_cluster_partitions_without_leader", "Partitions that can be neither read nor written.")
+                .add(status.counts().withoutLeader());
+        out.gauge("gokafka_cluster_partitions_under_replicated", "Partitions that have a leader and miss a replica.")
+                .add(status.counts().underReplicated());
+        out.gauge("gokafka_cluster_partitions_moving", "Partitions that are being moved.")
+                .add(status.moves().size());
+        out.gauge("gokafka_cluster_move_left_bytes", "Bytes that all moves still have to copy.")
+                .add(status.bytesLeftToMove());
+        out.gauge("gokafka_cluster_move_copied_bytes", "Bytes that the moves in progress have copied.")
+                .add(status.moves().stream()
+                        .mapToLong(DescribeStatus.Move::copied)
+                        .sum());
+        out.gauge("gokafka_cluster_topics_uneven", "Topics whose partitions have different replication factors.")
+                .add(survey.topics().values().stream()
+                        .filter(TopicFigures::isUneven)
+                        .count());
+        status.brokers().stream()
+                .filter(broker -> broker.info().id().equals(self))
+                .forEach(own -> {
+                    out.gauge("gokafka_replicas", "Partitions that this broker keeps.")
+                            .add(own.replicas());
+                    out.gauge("gokafka_leaders", "Partitions that it leads.").add(own.leaders());
+                });
+    }
+
+    private void topics(Survey survey, boolean whole, Exposition out) {
+        Collection<TopicFigures> topics = survey.topics().values();
+        out.gauge("gokafka_topic_size_bytes", "What the replicas on this broker take on disk.");
+        topics.forEach(topic -> out.add(topic.sum(each -> each.bytesOn(self)), "topic", topic.name()));
+        out.gauge(
+                "gokafka_topic_missing_replicas",
+                "Replicas that are not in sync, of the partitions that this broker leads.");
+        topics.forEach(
+                topic -> out.add(topic.sum(each -> each.isLedBy(self) ? each.missing() : 0), "topic", topic.name()));
+        out.gauge("kafka_topic_partitions", "Partitions of a topic; told by the leader of its first one.");
+        topics.stream()
+                .filter(topic -> whole || topic.partitions().getFirst().isLedBy(self))
+                .forEach(topic -> out.add(topic.partitions().size(), "topic", topic.name()));
+    }
+}

@@ -1,0 +1,50 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.gokafka</groupId>
+    <artifactId>gokafka</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>gokafka-features</artifactId>
+  <name>gokafka: features</name>
+  <packaging>pom</packaging>
+
+  <modules>
+    <module>contract</module>
+    <module>schema</module>
+    <module>validation</module>
+    <module>transaction</module>
+    <module>group</module>
+    <module>share</module>
+    <module>balance</module>
+    <module>links</module>
+    <module>management</module>
+  </modules>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-kernel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-kernel</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-tck</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-compression</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,23 @@
+package io.gokafka.broker.feature.schema;
+
+import io.gokafka.broker.extension.Exposition;
+import io.gokafka.broker.hosting.HostedPartitions;
+
+/** The size of the schema registry. Each broker with a replica tells it. */
+final class SchemaMetrics {
+    private SchemaMetrics() {}
+
+    static void writeTo(HostedPartitions hosted, long maxBytes, Exposition out) {
+        RegistryPartition.in(hosted).map(RegistryPartition::figures).ifPresent(figures -> {
+            out.gauge("gokafka_registry_subjects", "Subjects of the schema registry, also softly deleted ones.")
+                    .add(figures.subjects());
+            out.gauge("gokafka_registry_versions", "Versions of all subjects, also softly deleted ones.")
+                    .add(figures.versions());
+            out.gauge("gokafka_registry_schemas", "Schemas that have an id.").add(figures.schemas());
+            out.gauge("gokafka_registry_size_bytes", "What the schema registry holds.")
+                    .add(figures.bytes());
+            out.gauge("gokafka_registry_max_bytes", "The setting registry-max-bytes.")
+                    .add(maxBytes);
+        });
+    }
+}

@@ -1,0 +1,252 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.record.RawRecords;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.Isolation;
+import io.gokafka.api.request.MeasureQueues;
+import io.gokafka.api.request.MeasureQueues.Measure;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ResetShareStates;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.request.ShareState.Range;
+import io.gokafka.api.request.ShareState.Stage;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.Decompression;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.LoadedBatches;
+import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.partition.PartitionReader;
+import io.gokafka.broker.partition.StoredBatches;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+
+/**
+ * Makes the figures of queues from their stored states and from what the partitions' leaders measure. So a queue without workers has figures too.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ */
+final class QueueMeter {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Measure UNKNOWN = new Measure(-1, -1, -1, -1);
+    private static final int MOST_QUEUES_A_REQUEST = 2_000;
+
+    /** The oldest record is looked for behind so many markers. */
+    private static final int MOST_READS = 4;
+
+    private final ShareServices services;
+    private final ShareQueues queues;
+
+    QueueMeter(ShareServices services, ShareQueues queues) {
+        this.services = services;
+        this.queues = queues;
+    }
+
+    /** The figures of the states whose topics exist. Waits for up to two seconds for the leaders. */
+    List<QueueFigures> figures(List<ShareState> states) throws InterruptedException {
+        ClusterImage image = services.image();
+        Map<ShareState.Key, Measure> measures = measures(states);
+        return states.stream()
+                .flatMap(state -> image
+                        .topic(state.key().topicId())
+                        .map(topic -> figures(state, topic.name(), measures.getOrDefault(state.key(), UNKNOWN)))
+                        .stream())
+                .toList();
+    }
+
+    /** Raises start offsets to the starts of their logs, as far as the leaders answer. Records that were deleted before a reset have not expired. */
+    List<ResetShareStates.Start> withinLogs(String group, List<ResetShareStates.Start> starts)
+            throws InterruptedException {
+        List<ShareState.Key> keys = starts.stream()
+                .map(start -> new ShareState.Key(group, start.topicId(), start.partition()))
+                .toList();
+        Map<ShareState.Key, Long> logStarts = logStarts(keys);
+        return IntStream.range(0, keys.size())
+                .mapToObj(i -> new ResetShareStates.Start(
+                        keys.get(i).topicId(),
+                        keys.get(i).partition(),
+                        Math.max(starts.get(i).offset(), logStarts.getOrDefault(keys.get(i), 0L))))
+                .toList();
+    }
+
+    /** The start offsets of the logs whose leaders answer. */
+    Map<ShareState.Key, Long> logStarts(List<ShareState.Key> keys) throws InterruptedException {
+        Map<ShareState.Key, Long> starts = new HashMap<>();
+        measures(keys.stream()
+                        .map(key -> new ShareState(key, 0, 0, 0, List.of(), 0, 0))
+                        .toList())
+                .forEach((key, measure) -> starts.put(key, measure.logStartOffset()));
+        starts.values().removeIf(start -> start < 0);
+        return starts;
+    }
+
+    private Map<ShareState.Key, Measure> measures(List<ShareState> states) throws InterruptedException {
+        ClusterImage image = services.image();
+        Map<BrokerId, List<ShareState>> byLeader = new LinkedHashMap<>();
+        for (ShareState state : states) {
+            image.topic(state.key().topicId())
+                    .flatMap(topic -> services.kernel()
+                            .directory()
+                            .leader(topic.name(), state.key().partition()))
+                    .ifPresent(leader -> byLeader.computeIfAbsent(leader, _ -> new ArrayList<>())
+                            .add(state));
+        }
+        Map<ShareState.Key, Measure> measures = new ConcurrentHashMap<>();
+        List<Thread> asking = new ArrayList<>();
+        byLeader.forEach((leader, led) -> {
+            for (int from = 0; from < led.size(); from += MOST_QUEUES_A_REQUEST) {
+                List<ShareState> some = led.subList(from, Math.min(led.size(), from + MOST_QUEUES_A_REQUEST));
+                asking.add(Thread.ofVirtual().name("queue-figures").start(() -> ask(leader, some, measures)));
+            }
+        });
+        for (Thread thread : asking) {
+            thread.join();
+        }
+        return measures;
+    }
+
+    private void ask(BrokerId leader, List<ShareState> states, Map<ShareState.Key, Measure> into) {
+        List<MeasureQueues.Queue> wanted = states.stream()
+                .map(state -> new MeasureQueues.Queue(
+                        state.key(), state.epoch(), state.startOffset(), deadPending(state) > 0))
+                .toList();
+        try {
+            List<Measure> measures = services.kernel()
+                    .caller()
+                    .ask(leader, new MeasureQueues(wanted), TIMEOUT)
+                    .measures();
+            for (int i = 0; i < Math.min(measures.size(), states.size()); i++) {
+                into.put(states.get(i).key(), measures.get(i));
+            }
+        } catch (RequestException | InterruptedException _) {
+            // The figures say that they are not known.
+        }
+    }
+
+    private static long deadPending(ShareState state) {
+        return state.ranges().stream()
+                .filter(range -> range.stage() != Stage.AVAILABLE)
+                .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
+                .sum();
+    }
+
+    /** Available records that retention has deleted count as expired, not as lag. Pure. */
+    static QueueFigures figures(ShareState state, String topic, Measure measure) {
+        long logStart = measure.logStartOffset();
+        long start = Math.max(state.endOffset(), logStart);
+        long lag = Math.max(0, measure.readableEnd() - start);
+        for (Range range : state.ranges()) {
+            long first =
+                    range.stage() == Stage.AVAILABLE ? Math.max(range.firstOffset(), logStart) : range.firstOffset();
+            if (first <= range.lastOffset()) {
+                lag += range.lastOffset() - first + 1;
+                start = Math.min(start, first);
+            }
+        }
+        return new QueueFigures(
+                state.key().group(),
+                topic,
+                state.key().partition(),
+                start,
+                state.term(),
+                measure.readableEnd() < 0 ? -1 : lag,
+                measure.inFlight(),
+                state.retried(),
+                state.dead(),
+                deadPending(state),
+                lag == 0 ? -1 : measure.oldestTimestamp(),
+                measure.delayed(),
+                Math.max(state.dropped(), measure.dropped()),
+                expired(state, measure));
+    }
+
+    /** A leader that has loaded the queue knows best: a member may still finish a deleted record that it holds. */
+    private static long expired(ShareState state, Measure measure) {
+        long logStart = measure.logStartOffset();
+        if (measure.expired() >= 0 || logStart < 0) {
+            return measure.expired();
+        }
+        return state.expired()
+                + Math.max(0, logStart - state.endOffset())
+                + state.ranges().stream()
+                        .filter(range -> range.stage() == Stage.AVAILABLE)
+                        .mapToLong(range ->
+                                Math.max(0, Math.min(logStart, range.lastOffset() + 1) - range.firstOffset()))
+                        .sum();
+    }
+
+    /** Measures the queues of partitions that this broker leads. */
+    MeasureQueues.Result measure(MeasureQueues request) {
+        return new MeasureQueues.Result(
+                request.queues().stream().map(this::measure).toList());
+    }
+
+    private Measure measure(MeasureQueues.Queue wanted) {
+        ShareState.Key key = wanted.key();
+        try {
+            HostedPartition partition = services.led(key.topicId(), key.partition());
+            PartitionReader reader = partition.reader();
+            if (wanted.hasDeadLetters()) {
+                queues.resume(key);
+            }
+            Isolation isolation =
+                    services.settings().configOf(services.image(), key.group()).isolation();
+            Optional<ShareQueue> loaded = queues.find(key).filter(queue -> queue.epoch() == wanted.epoch());
+            long start = reader.logStartOffset();
+            long oldest = timestamp(reader, Math.max(start, wanted.startOffset()), isolation);
+            long delay = partition instanceof Partition ofClients
+                    ? ofClients.config().timestamps().deliveryDelayMillis()
+                    : 0;
+            long delayed = Math.max(0, reader.highWatermark() - reader.end(Isolation.READ_UNCOMMITTED));
+            return new Measure(
+                    start,
+                    reader.end(isolation),
+                    loaded.map(queue -> queue.look(SharePartition::locked)).orElse(0L),
+                    oldest < 0 ? oldest : oldest + delay,
+                    delayed,
+                    loaded.map(queue -> queue.look(SharePartition::dropped)).orElse(-1L),
+                    loaded.map(ShareQueue::expired).orElse(-1L));
+        } catch (RequestException e) {
+            return UNKNOWN;
+        }
+    }
+
+    /** Of the first record from an offset on; -1 when there is none, or it cannot be read. */
+    private long timestamp(PartitionReader reader, long offset, Isolation isolation) {
+        long from = offset;
+        for (int i = 0; i < MOST_READS && from < reader.end(isolation); i++) {
+            try (StoredBatches stored = reader.find(from, 1, isolation);
+                    LoadedBatches loaded = stored.load(services.reads())) {
+                for (RecordBatch batch : loaded.batches()) {
+                    if (!batch.isControl() && batch.recordCount() > 0) {
+                        return Decompression.withRecords(
+                                batch, records -> timestamp(records, offset, batch.maxTimestamp()));
+                    }
+                    from = batch.nextOffset();
+                }
+            } catch (RequestException | InvalidBatchException e) {
+                break;
+            }
+        }
+        return -1;
+    }
+
+    private static long timestamp(RawRecords records, long offset, long otherwise) {
+        for (RawRecord record : records) {
+            if (record.offset() >= offset) {
+                return record.timestamp();
+            }
+        }
+        return otherwise;
+    }
+}

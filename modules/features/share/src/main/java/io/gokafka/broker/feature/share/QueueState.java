@@ -1,0 +1,216 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DeleteGroup;
+import io.gokafka.api.request.DescribeGroup;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExportState;
+import io.gokafka.api.request.ImportState;
+import io.gokafka.api.request.ListShareStates;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.feature.contract.QueuePositions;
+import io.gokafka.broker.feature.contract.QueuePositions.Position;
+import io.gokafka.broker.feature.contract.ShareGroups;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.security.access.Asker;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.ImportGate;
+import io.gokafka.broker.transfer.ImportReport;
+import io.gokafka.broker.transfer.ImportTerms;
+import io.gokafka.broker.transfer.PortableState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Exports and imports the positions of share groups. An import goes to the group's coordinator, which keeps members out meanwhile, and from
+ * there to the coordinator of the group's state, which decides each position again.
+ */
+record QueueState(
+        ClusterCaller cluster,
+        ShareServices services,
+        ShareGroups groups,
+        CoordinatorRuntime<ShareCoordinator> coordinators,
+        ImportGate gate)
+        implements PortableState<QueuePositions> {
+    /** The first number of an import's data says which of the two coordinators is meant. */
+    private static final int FOR_GROUP = 0;
+
+    private static final int FOR_STATE = 1;
+
+    /** One import is one batch of the states' log. */
+    private static final int BYTES_AT_ONCE = 256 << 10;
+
+    private static final Position DELETED = new Position(-1, List.of());
+
+    @Override
+    public String kind() {
+        return QueuePositions.KIND;
+    }
+
+    @Override
+    public Class<QueuePositions> type() {
+        return QueuePositions.class;
+    }
+
+    @Override
+    public byte[] export(String group, RequestContext reader) throws InterruptedException {
+        Asker who = cluster.asker(reader, ExportState.class).needs(Right.group(Operation.DESCRIBE, group));
+        Map<TopicPartition, Position> positions = new TreeMap<>();
+        stored(group).forEach((partition, state) -> positions.put(partition, QueueImport.positionOf(state)));
+        positions.keySet().removeIf(partition -> !who.sees(partition.topic()));
+        return write(new ByteWriter(), positions);
+    }
+
+    private Map<TopicPartition, ShareState> stored(String group) throws InterruptedException {
+        Map<TopicPartition, ShareState> states = new TreeMap<>();
+        if (cluster.image().topic(ShareCoordinator.TOPIC).isPresent()) {
+            for (ShareState state :
+                    services.calls().askState(group, new ListShareStates(group)).states()) {
+                cluster.image()
+                        .topic(state.key().topicId())
+                        .ifPresent(topic -> states.put(
+                                new TopicPartition(topic.name(), state.key().partition()), state));
+            }
+        }
+        return states;
+    }
+
+    @Override
+    public QueuePositions read(String group, Exported exported) throws InterruptedException {
+        return new QueuePositions(read(new ByteReader(exported.part(group))));
+    }
+
+    @Override
+    public ImportReport importFrom(String group, QueuePositions there, ImportTerms terms) throws InterruptedException {
+        Map<TopicPartition, ShareState> here = stored(group);
+        Map<TopicPartition, Position> wanted = new TreeMap<>();
+        there.positions()
+                .forEach((partition, position) -> terms.end(partition)
+                        .ifPresent(end -> wanted.put(partition, QueueImport.within(position, end))));
+        Map<TopicPartition, Position> changes = new TreeMap<>();
+        Stream.concat(wanted.keySet().stream(), here.keySet().stream())
+                .filter(partition -> terms.end(partition).isPresent()
+                        && QueueImport.changes(
+                                Optional.ofNullable(wanted.get(partition)), Optional.ofNullable(here.get(partition))))
+                .forEach(partition -> changes.put(partition, wanted.getOrDefault(partition, DELETED)));
+        List<Finding> findings = new ArrayList<>(Finding.aboutTopics(
+                Finding.Kind.OWN_POSITION,
+                "Queues have gone further here than at the source, and keep their own positions",
+                group,
+                wanted.keySet().stream()
+                        .filter(partition -> !changes.containsKey(partition)
+                                && Objects.requireNonNull(here.get(partition)).term() != QueueImport.IMPORTED_TERM)));
+        if (!changes.isEmpty() && hasMembers(group)) {
+            findings.addAll(Finding.aboutTopics(
+                    Finding.Kind.OWN_POSITION,
+                    "Queues have workers here, and keep their own positions",
+                    group,
+                    changes.keySet().stream()));
+        } else if (terms.isDryRun()) {
+            findings.addAll(Finding.aboutTopics(
+                    Finding.Kind.DIFFERS, "Positions of queues differ", group, changes.keySet().stream()));
+        } else if (!changes.isEmpty()) {
+            send(group, changes, terms);
+            if (there.positions().isEmpty() && changes.keySet().equals(here.keySet())) {
+                var _ = cluster.askCoordinator(group, new DeleteGroup(group));
+            }
+        }
+        return new ImportReport(wanted.size(), findings);
+    }
+
+    private boolean hasMembers(String group) throws InterruptedException {
+        return cluster.image().topic(ShareCoordinator.TOPIC).isPresent()
+                && services.calls().groupExists(group)
+                && !cluster.askCoordinator(group, new DescribeGroup(group))
+                        .members()
+                        .isEmpty();
+    }
+
+    private void send(String group, Map<TopicPartition, Position> changes, ImportTerms terms)
+            throws InterruptedException {
+        List<Map<TopicPartition, Position>> pieces = new ArrayList<>();
+        long room = 0;
+        for (Map.Entry<TopicPartition, Position> change : changes.entrySet()) {
+            if (room <= 0) {
+                pieces.add(new TreeMap<>());
+                room = BYTES_AT_ONCE;
+            }
+            pieces.getLast().put(change.getKey(), change.getValue());
+            room -= 100
+                    + 3L * group.length()
+                    + 30L * change.getValue().unfinished().size();
+        }
+        for (Map<TopicPartition, Position> piece : pieces) {
+            byte[] data = write(new ByteWriter().number(FOR_GROUP), piece);
+            var _ = cluster.askCoordinator(
+                    group,
+                    new ImportState(kind(), group, data, terms.topicIds(piece.keySet()), terms.term(), terms.round()));
+        }
+    }
+
+    @Override
+    public void store(ImportState request, RequestContext sender) throws InterruptedException {
+        String group = request.part();
+        ShareOffsets.checkName(group);
+        ByteReader in = new ByteReader(request.data());
+        boolean isForGroup = in.integer() == FOR_GROUP;
+        Map<TopicPartition, Position> positions = read(in);
+        Runnable admit = () -> gate.admit(positions.keySet(), request.topicIds(), request.term(), request.round());
+        if (isForGroup) {
+            admit.run(); // before the group is created
+            byte[] data = write(new ByteWriter().number(FOR_STATE), positions);
+            ImportState onward =
+                    new ImportState(kind(), group, data, request.topicIds(), request.term(), request.round());
+            var _ = cluster.committed(groups.whileEmpty(
+                    group,
+                    true,
+                    () -> services.inBackground(() -> services.calls().askState(group, onward))));
+            return;
+        }
+        Map<ShareState.Key, Optional<Position>> wanted = new LinkedHashMap<>();
+        positions.forEach((partition, position) -> wanted.put(
+                ShareServices.key(group, services.topic(partition.topic()), partition.partition()),
+                Optional.of(position).filter(_ -> !position.equals(DELETED))));
+        var _ = cluster.committed(coordinators.require(group).importPositions(wanted, admit));
+    }
+
+    private static byte[] write(ByteWriter out, Map<TopicPartition, Position> positions) {
+        out.partitions(new TreeSet<>(positions.keySet()));
+        new TreeMap<>(positions).values().forEach(each -> ShareCodec.write(out.number(each.end()), each.unfinished()));
+        return out.toBytes();
+    }
+
+    /** The replay must be able to apply each position. */
+    private static Map<TopicPartition, Position> read(ByteReader in) {
+        Map<TopicPartition, Position> positions = new TreeMap<>();
+        for (TopicPartition partition : in.partitions()) {
+            Position position = new Position(in.number(), ShareCodec.ranges(in));
+            long next = 0;
+            for (ShareState.Range range : position.unfinished()) {
+                if (!ShareStateHandlers.isValid(range)
+                        || range.firstOffset() < next
+                        || range.lastOffset() >= position.end()) {
+                    throw new RequestException(
+                            ErrorCode.INVALID_REQUEST, "a position in " + partition + " is malformed");
+                }
+                next = range.lastOffset() + 1;
+            }
+            positions.put(partition, position);
+        }
+        return positions;
+    }
+}

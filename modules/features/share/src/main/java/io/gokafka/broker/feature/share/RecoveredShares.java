@@ -1,0 +1,74 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.consensus.ReplicaGroup;
+import io.gokafka.api.request.DescribeLeaders;
+import io.gokafka.api.request.ListShareStates;
+import io.gokafka.api.request.ResetShareStates;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.api.storage.LogBounds;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.Recoveries;
+import io.gokafka.broker.text.Printable;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes a share group back after a recovery has lost records that the group had got. New records get the offsets of lost records, so the group
+ * would skip the new ones. For the partition's leader, before the leader opens the group's state.
+ */
+final class RecoveredShares {
+    private static final System.Logger LOG = System.getLogger(RecoveredShares.class.getName());
+
+    private RecoveredShares() {}
+
+    /** Asks nobody for a partition that was never recovered. Blocks. */
+    static void rewind(ShareState.Key key, HostedPartition hosted, ShareCoordinators calls)
+            throws InterruptedException {
+        List<DescribeLeaders.Recovery> recoveries = recoveries(hosted.replica().log());
+        if (recoveries.isEmpty()) {
+            return;
+        }
+        Optional<Long> start = calls.askState(key.group(), new ListShareStates(key.group())).states().stream()
+                .filter(state -> state.key().equals(key))
+                .findFirst()
+                .flatMap(state -> newStart(state, recoveries));
+        if (start.isPresent()) {
+            List<ResetShareStates.Start> starts =
+                    List.of(new ResetShareStates.Start(key.topicId(), key.partition(), start.get()));
+            var _ = calls.askState(key.group(), new ResetShareStates(key.group(), starts, List.of(), false));
+            LOG.log(
+                    Level.WARNING,
+                    "share group ''{0}'' goes back to offset {1} of {2}, because a recovery has lost records",
+                    Printable.text(key.group()),
+                    start.get().toString(),
+                    hosted.name());
+        }
+    }
+
+    /** Retention may have deleted the entry that shows a recovery. All records are new then for a state from far earlier terms. */
+    private static List<DescribeLeaders.Recovery> recoveries(PartitionLog log) {
+        List<DescribeLeaders.Recovery> recoveries = new ArrayList<>(Recoveries.in(log));
+        LogBounds bounds = log.bounds();
+        long lastDeleted = log.termAt(bounds.firstIndex() - 1);
+        if (ReplicaGroup.wasLedAloneBetween(0, lastDeleted)) {
+            recoveries.addFirst(new DescribeLeaders.Recovery(lastDeleted, bounds.startOffset(), 0));
+        }
+        return recoveries;
+    }
+
+    /** The first new record, or an earlier unfinished one. Term 0 is that of a reset, which an operator may have made since. Pure. */
+    static Optional<Long> newStart(ShareState state, List<DescribeLeaders.Recovery> recoveries) {
+        return recoveries.stream()
+                .filter(recovery -> state.term() > 0
+                        && ReplicaGroup.wasLedAloneBetween(state.term(), recovery.term())
+                        && state.endOffset() > recovery.offset())
+                .findFirst()
+                .map(recovery -> state.ranges().stream()
+                        .filter(range -> range.stage() == ShareState.Stage.AVAILABLE)
+                        .mapToLong(ShareState.Range::firstOffset)
+                        .reduce(recovery.offset(), Math::min));
+    }
+}

@@ -1,0 +1,136 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.DescribeQueues;
+import io.gokafka.api.request.MeasureQueues;
+import io.gokafka.api.request.ReportStalledPartitions;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.coordinator.CoordinatorType;
+import io.gokafka.broker.coordinator.ImageTopics;
+import io.gokafka.broker.coordinator.TopicView;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.feature.contract.QueuePositions;
+import io.gokafka.broker.feature.contract.QueueUsage;
+import io.gokafka.broker.feature.contract.ShareGroups;
+import io.gokafka.broker.feature.contract.ShareSettings;
+import io.gokafka.broker.hosting.InternalTopic;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.partition.SchemaCheck;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.FeatureState;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The records of share groups: sessions, locks, acknowledgements, their stored state, and dead letters. The group feature has the members and the
+ * settings of share groups; without it this feature adds nothing.
+ *
+ * @param clock the time of locks and pauses
+ */
+public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
+    private static final ConfigKey<Integer> TOPIC_PARTITIONS = ConfigKey.integer(
+            "share-topic-partitions",
+            8,
+            1,
+            1_000,
+            "The number of partitions of __share_group_state. Used only when that topic is created; later changes have no effect.");
+
+    /** The feature's settings. */
+    public static final List<ConfigKey<?>> KEYS = List.of(TOPIC_PARTITIONS);
+
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
+
+    @Override
+    public List<ConfigKey<?>> settings() {
+        return KEYS;
+    }
+
+    @Override
+    public void addRules(FeatureRules rules) {
+        ShareRules.addTo(rules);
+    }
+
+    @Override
+    public FeatureState state() {
+        return new FeatureState(List.of(QueuePositions.KIND), List.of());
+    }
+
+    @Override
+    public Instance create(Settings settings, TopicDirectory topics) {
+        ShareSettings own = ShareSettings.from(settings);
+        return context -> context.find(ShareGroups.class)
+                .ifPresent(groups -> install(context, groups, own, settings.get(TOPIC_PARTITIONS)));
+    }
+
+    private void install(FeatureContext context, ShareGroups groups, ShareSettings settings, int partitions) {
+        KernelServices kernel = context.kernel();
+        CoordinatorRuntime<ShareCoordinator> coordinators = coordinators(kernel);
+        context.addInternalTopic(new InternalTopic(
+                ShareCoordinator.TOPIC, "share groups", partitions, FeatureLevel.QUEUES, coordinators::open));
+        ShareServices services =
+                new ShareServices(kernel, settings, clock, new ShareCoordinators(kernel, coordinators));
+        ShareSessions sessions = new ShareSessions(settings.maxSessions(), services::configOf);
+        ShareQueues queues = new ShareQueues(services);
+        QueueMeter meter = new QueueMeter(services, queues);
+        ShareOffsets offsets = new ShareOffsets(services, groups, meter);
+        ShareUpkeep upkeep = new ShareUpkeep(services, coordinators, meter);
+        DeadLetters deadLetters =
+                new DeadLetters(services, context.find(SchemaCheck.class).orElse(SchemaCheck.NONE));
+
+        RequestRouter router = context.requests();
+        new ShareStateHandlers(coordinators).addTo(router);
+        new ShareSessionHandler(services, sessions, queues).addTo(router);
+        offsets.addTo(router);
+        router.addBlocking(MeasureQueues.class, (request, _) -> meter.measure(request));
+        router.addBlocking(DescribeQueues.class, (_, _) -> new DescribeQueues.Result(upkeep.queues()));
+        router.add(
+                ReportStalledPartitions.class,
+                (request, _) -> groups.reportStalled(request.group(), request.partitions())
+                        .thenApply(_ -> new ReportStalledPartitions.Result()));
+        groups.beforeDeletion(offsets::deleteAll);
+
+        context.addJob(Worker.of("share-locks", TICK_INTERVAL, () -> {
+            sessions.expire(services.nanos());
+            queues.tick();
+            deadLetters.tick(queues.all());
+        }));
+        context.addJob(Worker.of("share-upkeep", ShareUpkeep.INTERVAL, upkeep::look));
+        context.addJob(Worker.of("share-stalls", StallReporter.INTERVAL, new StallReporter(services, queues)::look));
+        context.addJob(
+                Worker.of("share-progress", ProgressWatch.INTERVAL, new ProgressWatch(services, groups, meter)::look));
+        context.addJob(
+                Worker.of("share-topics", ShareUpkeep.INTERVAL, new QueueTopics(services, meter, coordinators)::look));
+        context.states()
+                .add(new QueueState(
+                        kernel.caller(),
+                        services,
+                        groups,
+                        coordinators,
+                        context.states().gate()));
+        context.addMetrics(QueueMetrics::writeTo);
+        context.provide(QueueUsage.class, upkeep);
+    }
+
+    /** These coordinators need no ticks. */
+    private CoordinatorRuntime<ShareCoordinator> coordinators(KernelServices kernel) {
+        ClusterMetadata metadata = kernel.metadata();
+        TopicView topics = new ImageTopics(metadata::latest);
+        CoordinatorType<ShareStates, ShareCoordinator> type = new CoordinatorType<>(
+                "share-states",
+                "the state of share group",
+                ShareCoordinator.TOPIC,
+                ShareCoordinator.class,
+                clock.wall(),
+                () -> new ShareStates(() -> metadata.image().level()),
+                partition -> new ShareCoordinator(partition.operations(), topics, metadata::image));
+        return new CoordinatorRuntime<>(type, metadata, kernel.hosted(), kernel.directory(), kernel.router()::isOpen);
+    }
+}

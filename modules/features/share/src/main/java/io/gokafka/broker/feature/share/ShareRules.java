@@ -1,0 +1,115 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AlterShareOffsets;
+import io.gokafka.api.request.CheckShareGroup;
+import io.gokafka.api.request.CloseShareSession;
+import io.gokafka.api.request.DeleteShareOffsets;
+import io.gokafka.api.request.DescribeQueues;
+import io.gokafka.api.request.DescribeShareOffsets;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.ListShareStates;
+import io.gokafka.api.request.MeasureQueues;
+import io.gokafka.api.request.OpenShareState;
+import io.gokafka.api.request.ReportStalledPartitions;
+import io.gokafka.api.request.ResetShareStates;
+import io.gokafka.api.request.ShareAcknowledge;
+import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.WriteShareStates;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.security.access.Asker;
+import io.gokafka.broker.security.access.Changes;
+import io.gokafka.broker.security.access.FeatureRules;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The rights that the requests of queues need, as in Kafka. A fetch need not name its session's topics, so {@code ShareSessionHandler} checks the
+ * rights on the topics of fetches and acknowledgements.
+ */
+final class ShareRules {
+    private ShareRules() {}
+
+    static void addTo(FeatureRules rules) {
+        rules.add(ShareFetch.class, (r, who) -> reads(who, r.group()).ask(r));
+        rules.add(ShareAcknowledge.class, (r, who) -> reads(who, r.group()).ask(r));
+        rules.add(CloseShareSession.class, (r, who) -> reads(who, r.group()).ask(r));
+        rules.add(DescribeShareOffsets.class, ShareRules::describe);
+        rules.add(AlterShareOffsets.class, ShareRules::alter);
+        rules.add(DeleteShareOffsets.class, ShareRules::delete);
+        rules.add(DescribeQueues.class, ShareRules::queues);
+        rules.add(OpenShareState.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(WriteShareStates.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(ListShareStates.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(ResetShareStates.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(CheckShareGroup.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(ReportStalledPartitions.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(MeasureQueues.class, (r, who) -> who.mustBeBroker().ask(r));
+    }
+
+    private static Asker reads(Asker who, String group) {
+        return who.needs(Right.group(Operation.READ, group));
+    }
+
+    private static CompletableFuture<DescribeShareOffsets.Result> describe(DescribeShareOffsets request, Asker who) {
+        who.needs(Right.group(Operation.DESCRIBE, request.group()));
+        Map<TopicPartition, Failure> refused =
+                who.check(Operation.DESCRIBE, request.partitions().orElse(List.of()));
+        return who.ask(new DescribeShareOffsets(
+                        request.group(), request.partitions().map(who::visible)))
+                .thenApply(result -> new DescribeShareOffsets.Result(
+                        result.partitions().stream()
+                                .filter(each -> who.sees(each.topic()))
+                                .toList(),
+                        both(refused, result.failures())));
+    }
+
+    private static CompletableFuture<AlterShareOffsets.Result> alter(AlterShareOffsets request, Asker who) {
+        who.changes(
+                Right.group(Operation.READ, request.group()),
+                new TreeMap<>(request.offsets())
+                        .entrySet().stream().map(each -> Changes.partition(each.getKey()) + "=" + each.getValue()));
+        Map<TopicPartition, Failure> refused =
+                who.check(Operation.READ, request.offsets().keySet());
+        Map<TopicPartition, Long> allowed = new HashMap<>(request.offsets());
+        allowed.keySet().removeAll(refused.keySet());
+        return who.ask(new AlterShareOffsets(request.group(), allowed))
+                .thenApply(result -> new AlterShareOffsets.Result(both(refused, result.failures())));
+    }
+
+    private static CompletableFuture<DeleteShareOffsets.Result> delete(DeleteShareOffsets request, Asker who) {
+        who.changes(
+                Right.group(Operation.DELETE, request.group()),
+                request.topics().stream().map(topic -> "topic '" + Changes.cut(topic, 255) + "'"));
+        Map<String, Failure> refused = new HashMap<>();
+        who.check(
+                        Operation.READ,
+                        request.topics().stream()
+                                .map(topic -> new TopicPartition(topic, 0))
+                                .toList())
+                .forEach((partition, why) -> refused.put(partition.topic(), why));
+        List<String> allowed = request.topics().stream()
+                .filter(topic -> !refused.containsKey(topic))
+                .toList();
+        return who.ask(new DeleteShareOffsets(request.group(), allowed))
+                .thenApply(result -> new DeleteShareOffsets.Result(both(refused, result.failures())));
+    }
+
+    private static CompletableFuture<DescribeQueues.Result> queues(DescribeQueues request, Asker who) {
+        return who.ask(request)
+                .thenApply(result -> new DescribeQueues.Result(result.partitions().stream()
+                        .filter(each ->
+                                who.has(Right.group(Operation.DESCRIBE, each.group())) && who.sees(each.topic()))
+                        .toList()));
+    }
+
+    private static <K> Map<K, Failure> both(Map<K, Failure> refused, Map<K, Failure> failed) {
+        Map<K, Failure> all = new HashMap<>(failed);
+        all.putAll(refused);
+        return all;
+    }
+}

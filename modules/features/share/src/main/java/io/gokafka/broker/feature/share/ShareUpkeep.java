@@ -1,0 +1,97 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareState;
+import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.feature.contract.QueueUsage;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * The work on stored states that no request asks for: forgetting deleted topics and groups, and having dead letters written after a failover. Also
+ * lists the figures of all states that this broker coordinates.
+ *
+ * <p>Threading: one worker calls {@link #look}; {@link #queues} is safe for use by several threads. Both block.
+ */
+final class ShareUpkeep implements QueueUsage {
+    static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /** Deleting a group deletes its states. Only a fetch that overlaps the deletion can leave a state behind. */
+    private static final Duration ORPHANS_INTERVAL = Duration.ofMinutes(10);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Logger LOG = System.getLogger(ShareUpkeep.class.getName());
+
+    private final ShareServices services;
+    private final CoordinatorRuntime<ShareCoordinator> coordinators;
+    private final QueueMeter meter;
+    private long nextOrphans;
+
+    ShareUpkeep(ShareServices services, CoordinatorRuntime<ShareCoordinator> coordinators, QueueMeter meter) {
+        this.services = services;
+        this.coordinators = coordinators;
+        this.meter = meter;
+        this.nextOrphans = services.clock().deadline(ORPHANS_INTERVAL);
+    }
+
+    @Override
+    public List<QueueFigures> queues() throws InterruptedException {
+        return meter.figures(states(ShareCoordinator::peekAll));
+    }
+
+    private List<ShareState> states(Function<ShareCoordinator, CompletableFuture<List<ShareState>>> peek)
+            throws InterruptedException {
+        List<ShareState> states = new ArrayList<>();
+        for (ShareCoordinator coordinator : coordinators.leading()) {
+            try {
+                states.addAll(services.kernel().caller().await(peek.apply(coordinator), TIMEOUT));
+            } catch (RequestException e) {
+                LOG.log(Level.DEBUG, "the states of some share groups cannot be read: {0}", e.getMessage());
+            }
+        }
+        return states;
+    }
+
+    void look() throws InterruptedException {
+        if (!services.kernel().router().isOpen()
+                || !services.kernel().metadata().isOfThisLife()) {
+            return;
+        }
+        // Measuring makes a leader load a queue that has dead letters.
+        var _ = meter.figures(states(ShareCoordinator::peekDeadLetters));
+        boolean orphansAreDue = services.clock().isPast(nextOrphans);
+        if (orphansAreDue) {
+            nextOrphans = services.clock().deadline(ORPHANS_INTERVAL);
+        }
+        for (ShareCoordinator coordinator : coordinators.leading()) {
+            try {
+                var _ = services.kernel().caller().await(coordinator.forgetDeletedTopics(), TIMEOUT);
+                if (orphansAreDue) {
+                    forgetDeletedGroups(coordinator);
+                }
+            } catch (RequestException e) {
+                LOG.log(Level.DEBUG, "the states of share groups will be cleaned up later: {0}", e.getMessage());
+            }
+        }
+    }
+
+    private void forgetDeletedGroups(ShareCoordinator coordinator) throws InterruptedException {
+        for (Map.Entry<String, Long> group : services.kernel()
+                .caller()
+                .await(coordinator.versions(), TIMEOUT)
+                .entrySet()) {
+            if (!services.calls().groupExists(group.getKey())) {
+                var _ = services.kernel()
+                        .caller()
+                        .await(coordinator.deleteIfUnused(group.getKey(), group.getValue()), TIMEOUT);
+            }
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.WriteShareStates;
+import io.gokafka.api.request.WriteShareStates.Outcome;
+import io.gokafka.api.request.WriteShareStates.Write;
+import io.gokafka.broker.request.ClusterCaller;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * Sends the writes of this broker's queues to one partition of {@code __share_group_state}. The writes that arrive while requests are under way go
+ * together in the next request. A write without an answer is sent again until its outcome is known, or its queue gives it up.
+ *
+ * <p>Threading: safe for use by several threads; {@link #add} does not block. Virtual threads send while there are writes.
+ */
+final class StateWriter {
+    /** With one request at a time, a write would wait for the commit before its own. */
+    private static final int MOST_SENDERS = 3;
+
+    private static final int MOST_RANGES = 5_000;
+    private static final Duration FIRST_TIMEOUT = Duration.ofMillis(700);
+    private static final Duration LATE = Duration.ofSeconds(5);
+    private static final Failure NO_ANSWER =
+            Failure.of(ErrorCode.TIMEOUT, "no answer within " + LATE.toSeconds() + " s");
+
+    /** A write and its queue. The methods are called on the sending threads and by {@link #tick}, and must be short. */
+    interface Pending {
+        Write write();
+
+        /** The outcome is known. Called at most once. */
+        void settled(Outcome outcome);
+
+        /** The outcome has been unknown for five seconds, or the write is given up. May be called again, and just after {@link #settled}. */
+        void late(Failure why);
+
+        /** Whether the write is sent again after a failure. */
+        boolean isWanted();
+    }
+
+    /** Sends one request; throws {@link RequestException} when there is no answer. */
+    interface Coordinator {
+        WriteShareStates.Result ask(WriteShareStates request, Duration timeout) throws InterruptedException;
+    }
+
+    private static final class Waiting {
+        private final Pending pending;
+        private final long since;
+        private volatile boolean isSettled;
+        private volatile Failure lastFailure = NO_ANSWER;
+
+        Waiting(Pending pending, long since) {
+            this.pending = pending;
+            this.since = since;
+        }
+    }
+
+    private final Coordinator coordinator;
+    private final Function<Throwable, RequestException> failures;
+    private final LongSupplier nanos;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Deque<Waiting> queue = new ArrayDeque<>();
+
+    /** The writes that may still become late, queued or sent, the oldest first. */
+    private final Queue<Waiting> timed = new ConcurrentLinkedQueue<>();
+
+    private int senders;
+
+    StateWriter(Coordinator coordinator, Function<Throwable, RequestException> failures, LongSupplier nanos) {
+        this.coordinator = coordinator;
+        this.failures = failures;
+        this.nanos = nanos;
+    }
+
+    void add(Pending pending) {
+        boolean starts;
+        lock.lock();
+        try {
+            Waiting waiting = new Waiting(pending, nanos.getAsLong());
+            queue.add(waiting);
+            timed.add(waiting);
+            // A write that finds others in the queue goes with them: a sender is on its way.
+            starts = senders < MOST_SENDERS && (senders == 0 || queue.size() == 1);
+            senders += starts ? 1 : 0;
+        } finally {
+            lock.unlock();
+        }
+        if (starts) {
+            Thread.ofVirtual().name("share-state-writer").start(this::send);
+        }
+    }
+
+    /** Reports the late writes. The senders cannot do that: all senders may be waiting for a silent coordinator. For one thread. */
+    void tick() {
+        long now = nanos.getAsLong();
+        for (Waiting first = timed.peek();
+                first != null && (first.isSettled || now - first.since >= LATE.toNanos());
+                first = timed.peek()) {
+            timed.remove();
+            if (!first.isSettled) {
+                first.pending.late(first.lastFailure);
+            }
+        }
+    }
+
+    private void send() {
+        int timeouts = 0;
+        for (List<Waiting> batch = next(); !batch.isEmpty(); batch = next()) {
+            List<Outcome> outcomes;
+            try {
+                // Short at first, to leave a coordinator that has stopped. Longer later, for one that is slow.
+                outcomes = ask(batch, FIRST_TIMEOUT.multipliedBy(1L << Math.clamp(timeouts - 3, 0, 5)));
+                timeouts = 0;
+            } catch (InterruptedException | RuntimeException e) {
+                RequestException failure = failures.apply(e);
+                timeouts += failure.code() == ErrorCode.TIMEOUT ? 1 : 0;
+                putBack(batch, failure.failure());
+                continue;
+            }
+            for (int i = 0; i < batch.size(); i++) {
+                batch.get(i).isSettled = true;
+                batch.get(i).pending.settled(outcomes.get(i));
+            }
+        }
+    }
+
+    private List<Outcome> ask(List<Waiting> batch, Duration timeout) throws InterruptedException {
+        List<Write> writes = batch.stream().map(each -> each.pending.write()).toList();
+        List<Outcome> outcomes =
+                coordinator.ask(new WriteShareStates(writes), timeout).outcomes();
+        if (outcomes.size() != writes.size()) {
+            throw new IllegalStateException(writes.size() + " writes got " + outcomes.size() + " outcomes");
+        }
+        return outcomes;
+    }
+
+    /** The sender ends when the result is empty. */
+    private List<Waiting> next() {
+        List<Waiting> batch = new ArrayList<>();
+        lock.lock();
+        try {
+            // The key of a write counts as some ranges, and a long group name as more.
+            for (int ranges = 0; ranges < MOST_RANGES && !queue.isEmpty(); ) {
+                batch.add(queue.remove());
+                Write write = batch.getLast().pending.write();
+                ranges +=
+                        10 + write.key().group().length() / 20 + write.ranges().size();
+            }
+            senders -= batch.isEmpty() ? 1 : 0;
+            return batch;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void putBack(List<Waiting> batch, Failure why) {
+        List<Waiting> again = new ArrayList<>();
+        for (Waiting each : batch) {
+            each.lastFailure = why;
+            if (each.pending.isWanted()) {
+                again.add(each);
+            } else {
+                each.pending.late(why);
+            }
+        }
+        try {
+            Thread.sleep(ClusterCaller.RETRY_PAUSE);
+        } catch (InterruptedException _) {
+            // Nobody interrupts a sender. The writes go on without the pause.
+        }
+        lock.lock();
+        try {
+            queue.addAll(again);
+        } finally {
+            lock.unlock();
+        }
+    }
+}

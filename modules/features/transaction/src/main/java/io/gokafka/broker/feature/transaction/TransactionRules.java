@@ -1,0 +1,84 @@
+package io.gokafka.broker.feature.transaction;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeTransaction;
+import io.gokafka.api.request.EndTransaction;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.FindTransactionCoordinator;
+import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.ListTransactions;
+import io.gokafka.api.request.WriteMarkers;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.security.access.Asker;
+import io.gokafka.broker.security.access.Changes;
+import io.gokafka.broker.security.access.FeatureRules;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** The rights that the requests of transactions need: first on the transactional id, then on the topics and groups in the transaction. */
+final class TransactionRules {
+    private TransactionRules() {}
+
+    static void addTo(FeatureRules rules) {
+        rules.add(
+                FindTransactionCoordinator.class,
+                (r, who) -> describes(who, r.transactionalId()).ask(r));
+        rules.add(JoinTransaction.class, (r, who) -> join(r, writes(who, r.transactionalId())));
+        rules.add(
+                EndTransaction.class,
+                (r, who) -> writes(who, r.transactionalId()).ask(r));
+        rules.add(DescribeTransaction.class, (r, who) -> describe(r, describes(who, r.transactionalId())));
+        rules.add(ListTransactions.class, TransactionRules::list);
+        rules.add(
+                WriteMarkers.class,
+                (r, who) -> who.changes(
+                                who.either(Right.cluster(Operation.CLUSTER_ACTION), Right.cluster(Operation.ALTER)),
+                                r.markers().stream().map(TransactionRules::auditLine))
+                        .ask(r));
+    }
+
+    private static String auditLine(WriteMarkers.Marker marker) {
+        return (marker.commits() ? "commit" : "abort") + " the transaction of producer "
+                + marker.producer().id() + ", epoch " + marker.producer().epoch() + ", in "
+                + Changes.partition(marker.partition());
+    }
+
+    private static Asker writes(Asker who, String transactionalId) {
+        return who.needs(Right.transaction(Operation.WRITE, transactionalId));
+    }
+
+    private static Asker describes(Asker who, String transactionalId) {
+        return who.needs(Right.transaction(Operation.DESCRIBE, transactionalId));
+    }
+
+    /** Partitions join together or not at all. */
+    private static CompletableFuture<JoinTransaction.Result> join(JoinTransaction request, Asker who) {
+        request.group().ifPresent(group -> who.needs(Right.group(Operation.READ, group)));
+        Map<TopicPartition, Failure> refused = who.check(Operation.WRITE, request.partitions());
+        if (refused.isEmpty()) {
+            return who.ask(request);
+        }
+        if (request.verifyOnly()) { // a partition without a failure would count as verified
+            throw refused.values().iterator().next().toException();
+        }
+        return CompletableFuture.completedFuture(new JoinTransaction.Result(0, refused));
+    }
+
+    private static CompletableFuture<DescribeTransaction.Result> describe(DescribeTransaction request, Asker who) {
+        return who.ask(request)
+                .thenApply(found -> new DescribeTransaction.Result(
+                        found.producer(),
+                        found.state(),
+                        found.timeout(),
+                        found.started(),
+                        who.visible(found.partitions())));
+    }
+
+    private static CompletableFuture<ListTransactions.Result> list(ListTransactions request, Asker who) {
+        return who.ask(request)
+                .thenApply(found -> new ListTransactions.Result(found.transactions().stream()
+                        .filter(each -> who.has(Right.transaction(Operation.DESCRIBE, each.transactionalId())))
+                        .toList()));
+    }
+}

@@ -1,0 +1,116 @@
+package io.gokafka.broker.extension;
+
+import io.gokafka.broker.hosting.InternalTopic;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.request.TopicCreation;
+import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.transfer.PortableStates;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Where the features of one broker add their parts, and from where the kernel takes them.
+ *
+ * <p>Threading: for the thread that starts the broker. A feature keeps no reference after {@link BrokerFeature.Instance#install}.
+ */
+public final class FeatureContext {
+    private final KernelServices kernel;
+    private final PortableStates states;
+    private final List<Worker> jobs = new ArrayList<>();
+    private final List<HttpRoutes> routes = new ArrayList<>();
+    private final List<FeatureMetrics> metrics = new CopyOnWriteArrayList<>();
+    private final Map<Class<?>, Object> services = new HashMap<>();
+    private final Set<Class<?>> missed = new HashSet<>();
+
+    /** An empty context. */
+    public FeatureContext(KernelServices kernel) {
+        this.kernel = kernel;
+        this.states = new PortableStates(kernel);
+    }
+
+    /** The parts of the kernel. A feature may keep them. */
+    public KernelServices kernel() {
+        return kernel;
+    }
+
+    /** Takes the handlers of the feature's requests. */
+    public RequestRouter requests() {
+        return kernel.router();
+    }
+
+    /** Takes the feature's portable state, and has that of the kernel and of the other features. A feature may keep this object. */
+    public PortableStates states() {
+        return states;
+    }
+
+    /** Adds an internal topic. The topic is created when {@link TopicCreation#ensureInternal} first asks for it. */
+    public void addInternalTopic(InternalTopic topic) {
+        kernel.internalTopics().add(topic);
+    }
+
+    /**
+     * Adds a job. The kernel starts the job before the broker serves requests, and stops it before the partitions are closed.
+     *
+     * @param job made by {@link Worker#of}, and not begun
+     */
+    public void addJob(Worker job) {
+        jobs.add(job);
+    }
+
+    /** Adds pages to the HTTP port. The routes that were added first are asked first. */
+    public void addRoutes(HttpRoutes pages) {
+        routes.add(pages);
+    }
+
+    /** Adds metrics to the page {@code /metrics}. */
+    public void addMetrics(FeatureMetrics own) {
+        metrics.add(own);
+    }
+
+    /** The metrics of all features, also of those that are installed later. A feature may keep this list. */
+    public List<FeatureMetrics> metrics() {
+        return Collections.unmodifiableList(metrics);
+    }
+
+    /**
+     * Offers a service to the kernel, and to the features that come later in the list.
+     *
+     * @throws IllegalStateException when the service is provided already, or an earlier feature has looked for it in vain
+     */
+    public <T> void provide(Class<T> type, T service) {
+        if (missed.contains(type)) {
+            throw new IllegalStateException("an earlier feature has looked for " + type.getSimpleName()
+                    + ": put the feature that provides it first in the list");
+        }
+        if (services.putIfAbsent(type, service) != null) {
+            throw new IllegalStateException("two features provide " + type.getSimpleName());
+        }
+    }
+
+    /** A service of an earlier feature; empty when the broker runs without that feature. */
+    public <T> Optional<T> find(Class<T> type) {
+        Optional<T> service = Optional.ofNullable(services.get(type)).map(type::cast);
+        if (service.isEmpty()) {
+            missed.add(type);
+        }
+        return service;
+    }
+
+    /** The jobs of all features, for the kernel. */
+    public List<Worker> jobs() {
+        return List.copyOf(jobs);
+    }
+
+    /** The routes of all features, for the kernel. */
+    public List<HttpRoutes> routes() {
+        return List.copyOf(routes);
+    }
+}

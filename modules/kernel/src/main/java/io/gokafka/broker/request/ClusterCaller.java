@@ -1,0 +1,230 @@
+package io.gokafka.broker.request;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.Destination;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.FindTransactionCoordinator;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.security.access.Asker;
+import io.gokafka.broker.security.audit.ChangeKind;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * The one way in which a feature calls this broker and other brokers. No call checks a client's rights.
+ *
+ * <p>Threading: safe for use by several threads; the calls block. Errors: {@link RequestException}, with {@code TIMEOUT} when the time is up.
+ */
+public record ClusterCaller(KernelServices kernel) {
+    private static final Duration ANSWER = Duration.ofSeconds(5);
+    private static final Duration COMMIT = Duration.ofSeconds(30);
+    private static final Duration LEADER_WAIT = Duration.ofSeconds(2);
+
+    /** Handlers have timeouts of their own. */
+    private static final Duration LOCAL_WAIT = Duration.ofMinutes(10);
+
+    private static final int AT_ONCE = 32;
+
+    /** Between two attempts. */
+    public static final Duration RETRY_PAUSE = Duration.ofMillis(20);
+
+    /** After these errors nothing was done, and another broker may lead soon. */
+    public static final Set<ErrorCode> NOT_DONE =
+            Set.of(ErrorCode.NOT_LEADER, ErrorCode.NO_LEADER, ErrorCode.NOT_COORDINATOR, ErrorCode.UNAVAILABLE);
+
+    /** One attempt of a call. */
+    public interface Attempt<T> {
+        /** Gets the time that the earlier attempts have taken. */
+        T run(Duration waited) throws InterruptedException;
+    }
+
+    /** Something that waits. */
+    public interface Action<T> {
+        /** Handles one item. */
+        void run(T item) throws InterruptedException;
+    }
+
+    /** The metadata as this broker knows it. */
+    public ClusterImage image() {
+        return kernel.metadata().image();
+    }
+
+    /** Whether this broker leads the metadata, and its image is current. */
+    public boolean leads() {
+        return kernel.metadata().isLeader() && kernel.metadata().isOfThisLife();
+    }
+
+    /** The latest term of the metadata that this broker knows. */
+    public long term() {
+        return kernel.metadata().replica().role().term();
+    }
+
+    /** Changes the metadata. For the metadata's leader. */
+    public void change(Function<ClusterImage, List<ClusterRecord>> decision) throws InterruptedException {
+        var _ = committed(kernel.metadata().change(decision));
+    }
+
+    /** Asks this broker, without a check of rights. */
+    public <R extends Response> R askHere(Request<R> request) throws InterruptedException {
+        return await(kernel.router().submit(request, RequestContext.LOCAL), COMMIT);
+    }
+
+    /** Asks a broker, and waits for five seconds at most. */
+    public <R extends Response> R ask(BrokerId broker, Request<R> request) throws InterruptedException {
+        return ask(broker, request, ANSWER);
+    }
+
+    /** Asks a broker, which may be this one. */
+    public <R extends Response> R ask(BrokerId broker, Request<R> request, Duration atMost)
+            throws InterruptedException {
+        return broker.equals(kernel.self())
+                ? await(kernel.router().submit(request, RequestContext.LOCAL), atMost)
+                : kernel.peers().ask(broker, request, atMost);
+    }
+
+    /** Asks the coordinator of a group. The first such call creates the topic of the groups. */
+    public <R extends Response> R askCoordinator(String group, Request<R> request) throws InterruptedException {
+        return ask(coordinatorOf(group, COMMIT), request);
+    }
+
+    /** The coordinator of a group. The first such call creates the topic of the groups. */
+    public BrokerId coordinatorOf(String group, Duration atMost) throws InterruptedException {
+        return ask(kernel.self(), new FindCoordinator(group), atMost)
+                .coordinator()
+                .id();
+    }
+
+    /** Repeats an attempt after some errors. Throws the last error when the time is up. */
+    public static <T> T retry(Duration atMost, Set<ErrorCode> after, Attempt<T> attempt) throws InterruptedException {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                return attempt.run(Duration.ofNanos(System.nanoTime() - start));
+            } catch (RequestException e) {
+                if (!after.contains(e.code()) || System.nanoTime() - start > atMost.toNanos()) {
+                    throw e;
+                }
+            }
+            Thread.sleep(RETRY_PAUSE);
+        }
+    }
+
+    /**
+     * The whole cluster as one broker: a request goes to its {@linkplain Request#destination() destination}, and {@code submit} blocks until
+     * the answer is there. Other brokers take the request as this broker's own, so check the client's rights before.
+     *
+     * @param local gets the requests for this broker
+     */
+    public Requests wholeCluster(Requests local) {
+        return new Requests() {
+            @Override
+            public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext client) {
+                try {
+                    return CompletableFuture.completedFuture(retry(LEADER_WAIT, NOT_DONE, _ -> {
+                        BrokerId target = destination(request, local, client);
+                        return target.equals(kernel.self())
+                                ? await(local.submit(request, client), LOCAL_WAIT)
+                                : kernel.peers().ask(target, request, COMMIT);
+                    }));
+                } catch (RequestException e) {
+                    return CompletableFuture.failedFuture(e);
+                } catch (InterruptedException _) {
+                    Thread.currentThread().interrupt();
+                    return CompletableFuture.failedFuture(
+                            new RequestException(ErrorCode.UNAVAILABLE, "the broker is shutting down"));
+                }
+            }
+
+            @Override
+            public boolean isOpen() {
+                return local.isOpen();
+            }
+        };
+    }
+
+    /** Without a leader of a partition, this broker is asked, and says why. */
+    private BrokerId destination(Request<?> request, Requests local, RequestContext client)
+            throws InterruptedException {
+        return switch (request.destination()) {
+            case Destination.AnyBroker(), Destination.ChosenBroker() -> kernel.self();
+            case Destination.NamedBroker(BrokerId id) -> id;
+            case Destination.PartitionLeader(TopicPartition name) ->
+                kernel.directory().leader(name.topic(), name.partition()).orElse(kernel.self());
+            case Destination.GroupCoordinator(String group) ->
+                committed(local.submit(new FindCoordinator(group), client))
+                        .coordinator()
+                        .id();
+            case Destination.TransactionCoordinator(String id) ->
+                committed(local.submit(new FindTransactionCoordinator(id), client))
+                        .coordinator()
+                        .id();
+        };
+    }
+
+    /** A client, for the checks of its rights. */
+    public Asker asker(RequestContext client, Class<?> request) {
+        return new Asker(client, request.getSimpleName(), kernel.security().authorizer(), kernel.router());
+    }
+
+    /** Writes a change that an importer has made into the audit log. */
+    public void audit(String importer, Right right, Class<?> request, Stream<String> lines) {
+        asker(new RequestContext(importer, "local"), request).record(right, lines, ChangeKind.ADMIN);
+    }
+
+    /** Runs an action for each item, some side by side, and waits for all. The action handles its own failures. */
+    public static <T> void forEach(Collection<T> items, Action<T> action) throws InterruptedException {
+        for (List<T> some :
+                items.stream().gather(Gatherers.windowFixed(AT_ONCE)).toList()) {
+            List<Thread> threads = some.stream()
+                    .map(item -> Thread.startVirtualThread(() -> run(action, item)))
+                    .toList();
+            try {
+                for (Thread thread : threads) {
+                    thread.join();
+                }
+            } finally {
+                threads.forEach(Thread::interrupt);
+            }
+        }
+    }
+
+    private static <T> void run(Action<T> action, T item) {
+        try {
+            action.run(item);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Waits for a change of replicated state. */
+    public <T> T committed(CompletableFuture<T> change) throws InterruptedException {
+        return await(change, COMMIT);
+    }
+
+    /** Waits for a future. */
+    public <T> T await(CompletableFuture<T> answer, Duration atMost) throws InterruptedException {
+        try {
+            return answer.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw kernel.failures().toRequestException(e);
+        }
+    }
+}

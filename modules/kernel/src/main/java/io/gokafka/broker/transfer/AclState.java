@@ -1,0 +1,176 @@
+package io.gokafka.broker.transfer;
+
+import io.gokafka.api.request.AlterAcls;
+import io.gokafka.api.request.ExportState;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.AclFilter;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.security.Right;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.api.source.SourceAccess;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.metadata.SecurityDecisions;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.security.access.Changes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/** Exports and imports ACLs. Each imported change stands in the audit log. */
+record AclState(ClusterCaller cluster) implements PortableState<AclRules> {
+    private static final int AT_ONCE = 1_000;
+
+    @Override
+    public String kind() {
+        return "acls";
+    }
+
+    @Override
+    public Class<AclRules> type() {
+        return AclRules.class;
+    }
+
+    @Override
+    public byte[] export(String part, RequestContext reader) {
+        cluster.asker(reader, ExportState.class).needs(Right.cluster(Operation.DESCRIBE));
+        List<Acl> acls = cluster.image().security().acls();
+        ByteWriter out = new ByteWriter().number(acls.size());
+        acls.forEach(acl -> write(out, acl));
+        return out.toBytes();
+    }
+
+    private static ByteWriter write(ByteWriter out, Acl acl) {
+        return out.text(acl.principal())
+                .text(acl.host())
+                .number(acl.allows() ? 1 : 0)
+                .text(acl.operation().name())
+                .text(acl.type().name())
+                .text(acl.name())
+                .number(acl.prefixed() ? 1 : 0);
+    }
+
+    @Override
+    public AclRules read(String part, Exported exported) throws InterruptedException {
+        ByteReader in = new ByteReader(exported.part(part));
+        List<Acl> acls = new ArrayList<>();
+        for (int left = in.length(); left > 0; left--) {
+            acls.add(new Acl(
+                    in.text(),
+                    in.text(),
+                    in.integer() == 1,
+                    Operation.valueOf(in.text()),
+                    ResourceType.valueOf(in.text()),
+                    in.text(),
+                    in.integer() == 1));
+        }
+        return new AclRules(new SourceAccess.Acls(acls, List.of()), true);
+    }
+
+    @Override
+    public ImportReport importFrom(String part, AclRules state, ImportTerms terms) throws InterruptedException {
+        List<Finding> findings = new ArrayList<>(leftOut(state.all()));
+        if (cluster.kernel().security().authorizer().mode() == SecurityMode.OFF) {
+            findings.add(Finding.of(
+                    Finding.Kind.OBSTACLE,
+                    "This cluster runs with security=off, so it has no ACLs. Set security up by"
+                            + " 'gokafka secure init', or copy no ACLs",
+                    ""));
+        }
+        boolean isWhole = findings.stream().noneMatch(finding -> finding.kind() == Finding.Kind.OBSTACLE);
+        Map<Acl, Boolean> there = followed(state.all().acls(), state, terms);
+        MarkedChanges<Acl, Boolean> changes = plan(
+                there,
+                followed(cluster.image().security().acls(), state, terms),
+                isWhole,
+                terms.marks().all(),
+                terms.overwrites());
+        changes.kept()
+                .forEach(acl -> findings.add(Finding.of(
+                        Finding.Kind.NOTE, "ACLs that the source lacks stay without --overwrite", acl.toString())));
+        if (terms.isDryRun()) {
+            changes.changed()
+                    .forEach(acl -> findings.add(Finding.of(Finding.Kind.DIFFERS, "ACLs differ", acl.toString())));
+        } else {
+            changes.apply(terms.marks(), () -> write(changes, terms.importer()));
+        }
+        return new ImportReport(there.size(), findings);
+    }
+
+    /** Without all of the denials nothing is added, and only ACLs that allow are removed. Pure. */
+    static MarkedChanges<Acl, Boolean> plan(
+            Map<Acl, Boolean> there, Map<Acl, Boolean> here, boolean isWhole, Set<String> marks, boolean overwrites) {
+        Map<Acl, Boolean> wanted = new LinkedHashMap<>(there);
+        Map<Acl, Boolean> present = new LinkedHashMap<>(here);
+        if (!isWhole) {
+            wanted.keySet().retainAll(here.keySet());
+            present.keySet().removeIf(acl -> !acl.allows() && !there.containsKey(acl));
+        }
+        return MarkedChanges.of(wanted, present, marks, overwrites, (acl, _) -> Marks.of(write(new ByteWriter(), acl)));
+    }
+
+    /** The ACLs that gokafka lacks. Pure. */
+    static List<Finding> leftOut(SourceAccess.Acls source) {
+        return Stream.concat(
+                        source.foreign().stream(),
+                        source.acls().stream()
+                                .filter(acl -> !SecurityDecisions.isAllowed(acl))
+                                .map(acl -> new SourceAccess.ForeignAcl(acl.toString(), !acl.allows())))
+                .map(acl -> acl.denies()
+                        ? Finding.of(
+                                Finding.Kind.OBSTACLE,
+                                "No ACL is copied. Write the ACLs here yourself, or remove at the source the denials"
+                                        + " that gokafka cannot express",
+                                acl.description())
+                        : Finding.of(
+                                Finding.Kind.NOTE, "ACLs of kinds that gokafka lacks are left out", acl.description()))
+                .toList();
+    }
+
+    /** An operator may lock the clients out of the source's topic once that topic is promoted here. */
+    private static Map<Acl, Boolean> followed(List<Acl> acls, AclRules state, ImportTerms terms) {
+        Map<Acl, Boolean> followed = new LinkedHashMap<>();
+        for (Acl acl : acls) {
+            boolean hasLeft = acl.type() == ResourceType.TOPIC
+                    && terms.promoted().stream().anyMatch(acl::covers)
+                    && terms.copies().keySet().stream().noneMatch(acl::covers);
+            boolean isKnown = state.knowsSubjects() || acl.type() != ResourceType.SUBJECT;
+            if (isKnown && !hasLeft && SecurityDecisions.isAllowed(acl)) {
+                followed.put(acl, true);
+            }
+        }
+        return followed;
+    }
+
+    /** At no moment do the ACLs allow what neither the old nor the new ACLs allow. */
+    private void write(MarkedChanges<Acl, Boolean> changes, String importer) throws InterruptedException {
+        Set<Acl> added = changes.put().keySet();
+        for (boolean allows : List.of(false, true)) {
+            for (List<Acl> some : chunks(added, allows)) {
+                write(new AlterAcls(some, List.of()), importer);
+            }
+            for (List<Acl> some : chunks(changes.removed(), !allows)) {
+                write(new AlterAcls(List.of(), some.stream().map(AclFilter::of).toList()), importer);
+            }
+        }
+    }
+
+    private static List<List<Acl>> chunks(Collection<Acl> acls, boolean allows) {
+        return acls.stream()
+                .filter(acl -> acl.allows() == allows)
+                .gather(Gatherers.windowFixed(AT_ONCE))
+                .toList();
+    }
+
+    private void write(AlterAcls request, String importer) throws InterruptedException {
+        var _ = cluster.committed(cluster.kernel().metadata().alterAcls(request));
+        cluster.audit(importer, Right.cluster(Operation.ALTER), AlterAcls.class, Changes.of(request));
+    }
+}
