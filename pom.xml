@@ -141,6 +141,7 @@
     <error-prone.off>-Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:AddressSelection:OFF</error-prone.off>
     <!-- What a single module tells Error Prone besides. -->
     <error-prone.module/>
+    <lint.module/>
   </properties>
 
   <dependencyManagement>
@@ -593,7 +594,7 @@
               <configuration>
                 <showWarnings>true</showWarnings>
                 <compilerArgs>
-                  <arg>${lint}</arg>
+                  <arg>${lint}${lint.module}</arg>
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>

@@ -13,6 +13,11 @@
   <name>gokafka: features</name>
   <packaging>pom</packaging>
 
+  <properties>
+    <!-- A feature's exported packages name types of the kernel, which only the broker needs. -->
+    <lint.module>,-exports</lint.module>
+  </properties>
+
   <modules>
     <module>contract</module>
     <module>schema</module>

@@ -15,6 +15,8 @@
   <properties>
     <!-- Every feature waits for this module's tests. -->
     <forkCount>2</forkCount>
+    <!-- The exported packages name types that only some features may use. -->
+    <lint.module>,-exports</lint.module>
   </properties>
 
   <dependencies>

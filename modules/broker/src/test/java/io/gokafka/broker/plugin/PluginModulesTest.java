@@ -7,6 +7,10 @@ import com.google.gson.Gson;
 import com.google.re2j.Pattern;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.broker.config.BrokerConfig;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.feature.BuiltInFeatures;
+import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.console.ConsoleFile;
 import java.io.File;
 import java.io.IOException;
@@ -129,17 +133,22 @@ class PluginModulesTest {
     }
 
     private List<String> run() throws Exception {
-        String gokafka = Stream.of(
-                        Plugins.class,
-                        Pattern.class,
-                        JWKSet.class,
-                        ConsoleFile.class,
-                        Gson.class,
-                        Server.class,
-                        HttpField.class,
-                        EndPoint.class,
-                        Callback.class,
-                        LoggerFactory.class)
+        String gokafka = Stream.concat(
+                        BuiltInFeatures.all().stream().map(Object::getClass),
+                        Stream.<Class<?>>of(
+                                BrokerConfig.class,
+                                CoordinatorClock.class,
+                                GroupUsage.class,
+                                Plugins.class,
+                                Pattern.class,
+                                JWKSet.class,
+                                ConsoleFile.class,
+                                Gson.class,
+                                Server.class,
+                                HttpField.class,
+                                EndPoint.class,
+                                Callback.class,
+                                LoggerFactory.class))
                 .map(type -> TestJar.locationOf(type).toString())
                 .collect(Collectors.joining(File.pathSeparator, TestJar.api() + File.pathSeparator, ""));
         String export = "io.gokafka.broker/io.gokafka.broker.plugin=probe";

@@ -9,7 +9,6 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.state.FeatureLevel;
@@ -28,7 +27,7 @@ final class CoordinatorRuntimeTest {
 
     private final BrokerWorld world = new BrokerWorld();
     private final CoordinatorRuntime<Counters> runtime =
-            CoordinatorInstallation.install(new FeatureContext(world.kernel), Counters.TYPE, 2, FeatureLevel.BASE);
+            CoordinatorInstallation.install(world.features, Counters.TYPE, 2, FeatureLevel.BASE);
 
     @AfterEach
     void close() {
@@ -123,7 +122,7 @@ final class CoordinatorRuntimeTest {
                 InstantSource.system(),
                 Counters.State::new,
                 Counters::new);
-        CoordinatorInstallation.install(new FeatureContext(world.kernel), otherType, 2, FeatureLevel.BASE)
+        CoordinatorInstallation.install(world.features, otherType, 2, FeatureLevel.BASE)
                 .tick()
                 .join();
         assertEquals(0, follower.ticks.get());

@@ -94,10 +94,13 @@ final class ClusterDecisionsTest {
 
     @Test
     void noProducerIdIsGivenTwice() {
+        long first = ClusterDecisions.takeProducerIds(three).answer().producerId();
+        assertEquals(1, first >> 39, "Kafka and earlier versions count from 0");
         for (long block = 0; block < 3; block++) {
             var decision = ClusterDecisions.takeProducerIds(three);
             assertEquals(
-                    block * ClusterDecisions.PRODUCER_IDS, decision.answer().producerId());
+                    first + block * ClusterDecisions.PRODUCER_IDS,
+                    decision.answer().producerId());
             Records.replay(three, decision);
         }
     }

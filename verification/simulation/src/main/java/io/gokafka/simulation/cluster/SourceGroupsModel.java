@@ -31,29 +31,29 @@ final class SourceGroupsModel {
 
     /** Draws a change of the source. The offset lies within the partition. */
     Consumer<InMemorySource> step(TopicPartition partition, long offset) {
-        switch (chance.below(9)) {
+        return switch (chance.below(9)) {
             case 0 -> {
                 offsets.clear();
-                return source -> source.deleteGroup(GROUP);
+                yield source -> source.deleteGroup(GROUP);
             }
             case 1 -> {
                 starts.clear();
-                return source -> source.deleteGroup(QUEUE);
+                yield source -> source.deleteGroup(QUEUE);
             }
             case 2 -> {
                 isConfigured = !isConfigured;
                 Map<String, String> settings = isConfigured ? Map.of("share.delivery.count.limit", "3") : Map.of();
-                return source -> source.configureGroup(QUEUE, settings);
+                yield source -> source.configureGroup(QUEUE, settings);
             }
             case 3, 4, 5 -> {
                 offsets.put(partition, offset);
-                return source -> source.commit(GROUP, partition, CommittedOffset.of(offset));
+                yield source -> source.commit(GROUP, partition, CommittedOffset.of(offset));
             }
             default -> {
                 starts.put(partition, offset);
-                return source -> source.setStartOffset(QUEUE, partition, offset);
+                yield source -> source.setStartOffset(QUEUE, partition, offset);
             }
-        }
+        };
     }
 
     /**

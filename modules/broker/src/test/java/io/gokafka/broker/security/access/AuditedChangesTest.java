@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -84,16 +85,18 @@ class AuditedChangesTest {
     /** {@link GuardedRequestsTest} sees to it that the samples have every kind of request. */
     @Test
     void everyChangeIsWrittenAndAUserWithoutRightsWritesNone() throws IOException {
+        Map<String, Boolean> isWritten = new TreeMap<>();
         for (Request<?> request : TransportContract.sampleRequests()) {
-            String kind = request.getClass().getSimpleName();
-            if (!(request instanceof CommitOffsets)) {
-                assertEquals(
-                        NO_CHANGE.matcher(kind).matches(),
-                        changes(request, ADMIN).isEmpty(),
-                        request::toString);
-            }
+            isWritten.merge(
+                    request.getClass().getSimpleName(), !changes(request, ADMIN).isEmpty(), Boolean::logicalOr);
             assertEquals(List.of(), changes(request, NOBODY), request::toString);
         }
+        isWritten.remove("CommitOffsets"); // only a reset is written; see below
+        isWritten
+                .entrySet()
+                .removeIf(kind ->
+                        kind.getValue() != NO_CHANGE.matcher(kind.getKey()).matches());
+        assertEquals(Map.of(), isWritten);
     }
 
     @Test

@@ -103,7 +103,7 @@ public final class LinksPromoteCommand implements Command {
         return now.stream()
                 .filter(topic -> topic.state() == DescribeLinks.State.PROMOTING)
                 .filter(topic -> force || !(topic.needsOperator() || hasStopped(topic)))
-                .sorted(Comparator.comparing(topic -> topic.note().startsWith("waits") ? 0 : 1))
+                .sorted(Comparator.comparingInt(topic -> topic.note().startsWith("waits") ? 0 : 1))
                 .map(LinksPromoteCommand::line)
                 .toList();
     }

@@ -30,6 +30,7 @@ import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,8 @@ final class TransactionHandlersTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final TopicPartition INPUT = new TopicPartition("t", 1);
 
-    private final BrokerWorld world = new BrokerWorld(_ -> List.of(new TransactionFeature(CoordinatorClock.system())));
+    private final BrokerWorld world = new BrokerWorld(_ ->
+            List.of(new TransactionFeature(CoordinatorClock.system()), new GroupFeature(CoordinatorClock.system())));
 
     @BeforeEach
     void topics() {
