@@ -90,8 +90,6 @@ public final class BrokerWorld implements AutoCloseable {
             "share-topic-partitions", "1",
             "transactions-topic-partitions", "2"));
 
-    private static final Function<LongSupplier, List<BrokerFeature>> NO_FEATURES = _ -> List.of();
-
     /** What the leaders of other brokers answer. At first they are of an earlier version. */
     public volatile PartitionLeaders leaders = (keys, _, _) -> new PartitionLeaders.Answers(Map.of(), Set.copyOf(keys));
 
@@ -140,12 +138,12 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** The same, on a storage. */
     public BrokerWorld(Storage storage, FreeSpace freeSpace) {
-        this(storage, freeSpace, NO_FEATURES);
+        this(storage, freeSpace, _ -> List.of());
     }
 
     /** With a consensus that declares these limits. */
     public BrokerWorld(ConsensusLimits limits) {
-        this(new MemoryDisk().open(), FreeSpace.ALWAYS, limits, NO_FEATURES);
+        this(new MemoryDisk().open(), FreeSpace.ALWAYS, limits, _ -> List.of());
     }
 
     /** With features, which are made from a monotonic clock that {@link #passForGroups} sets ahead. */

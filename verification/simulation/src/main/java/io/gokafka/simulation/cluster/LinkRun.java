@@ -22,6 +22,7 @@ import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.world.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class LinkRun extends BrokersRun {
     private static final int READ_BYTES = 1 << 20;
 
     private long copiedBatches;
+    private final Map<TopicPartition, Long> ends = new HashMap<>();
     private boolean isSourceWritten;
 
     /** For the class loader. */
@@ -81,6 +83,8 @@ public final class LinkRun extends BrokersRun {
 
         for (TopicPartition partition : SimulatedSource.PARTITIONS) {
             await(() -> check(cluster, operator, partition, isForced));
+            await(() ->
+                    cluster.source().groups().check(operator, partition, ends.getOrDefault(partition, 0L), isForced));
         }
         if (!isForced) {
             await(() -> cluster.source().groups().settingsDiffer(operator));
@@ -135,7 +139,7 @@ public final class LinkRun extends BrokersRun {
                 throw new Violation(
                         partition + " has taken a new producer's batch for a repetition of offset " + produced);
             }
-            cluster.source().groups().check(operator, partition, produced, isForced);
+            ends.put(partition, produced);
             compare(
                     partition,
                     here.subList(0, here.size() - 1),

@@ -3,12 +3,15 @@ package io.gokafka.simulation.cluster;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.DescribeShareOffsets;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.world.Scheduler;
 import io.gokafka.tck.source.InMemorySource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,22 +61,43 @@ final class SourceGroupsModel {
 
     /**
      * Compares the cluster's groups in one partition. A forced promotion may leave an earlier state, but none beyond the copy's end.
-     *
-     * @throws RequestException when the cluster does not answer yet
+     * Returns why the cluster could not be asked yet.
      */
-    void check(Operator operator, TopicPartition partition, long end, boolean isForced) throws InterruptedException {
-        long offset = operator.ask(new FetchOffsets(GROUP, Optional.empty()))
+    Optional<String> check(Operator operator, TopicPartition partition, long end, boolean isForced)
+            throws InterruptedException {
+        List<Long> here;
+        try {
+            operator.insist(new FindCoordinator(GROUP), ErrorCode.INVALID_REQUEST); // creates the topic of the groups
+            here = List.of(offset(operator, partition), start(operator, partition));
+        } catch (RequestException e) {
+            return Optional.of("the groups are not served: " + e.getMessage());
+        }
+        List<Long> there = List.of(offsets.getOrDefault(partition, -1L), starts.getOrDefault(partition, -1L));
+        if (isForced ? Collections.max(here) > end : !here.equals(there)) {
+            throw new Violation("the group and the queue are at " + here + " in " + partition + ", which ends at " + end
+                    + "; at the source they are at " + there);
+        }
+        return Optional.empty();
+    }
+
+    private static long offset(Operator operator, TopicPartition partition) throws InterruptedException {
+        return operator.ask(new FetchOffsets(GROUP, Optional.empty()))
                 .offsets()
                 .getOrDefault(partition, CommittedOffset.of(-1))
                 .offset();
-        var queue = operator.ask(new DescribeShareOffsets(QUEUE, Optional.of(List.of(partition))))
-                .partitions()
-                .getFirst();
-        List<Long> here = List.of(offset, queue.startOffset());
-        List<Long> there = List.of(offsets.getOrDefault(partition, -1L), starts.getOrDefault(partition, -1L));
-        if (isForced ? Math.max(offset, queue.startOffset()) > end : !here.equals(there)) {
-            throw new Violation("the group and the queue are at " + here + " in " + partition + ", which ends at " + end
-                    + "; at the source they are at " + there);
+    }
+
+    private static long start(Operator operator, TopicPartition partition) throws InterruptedException {
+        try {
+            return operator.ask(new DescribeShareOffsets(QUEUE, Optional.of(List.of(partition))))
+                    .partitions()
+                    .getFirst()
+                    .startOffset();
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNKNOWN_GROUP) {
+                throw e;
+            }
+            return -1;
         }
     }
 
