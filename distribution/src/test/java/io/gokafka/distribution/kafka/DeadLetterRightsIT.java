@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.ErrorCode;
@@ -114,6 +115,12 @@ class DeadLetterRightsIT {
                 client.topics().create(further, 1, 1, Map.of());
                 return isRefused(client, group, further);
             });
+            String chosen = Kafka.name(own);
+            client.topics().create(chosen, 1, 1, Map.of());
+            RequestException reset = assertThrows(
+                    RequestException.class,
+                    () -> client.queues().reset(group, Map.of(new TopicPartition(chosen, 0), 0L)));
+            assertEquals(ErrorCode.TOPIC_DENIED, reset.code(), "a reset would add the topic");
             assertFalse(isRefused(client, group, own), "the group has this topic already");
         }
     }

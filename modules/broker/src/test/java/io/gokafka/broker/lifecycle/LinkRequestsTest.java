@@ -214,6 +214,11 @@ final class LinkRequestsTest {
             source.growTo(TOPIC, 2);
             source.append(new TopicPartition(TOPIC, 1), TestBatches.plain("in a new partition"));
             assertContains("3 offsets that this topic lacks", verify(cluster).missing());
+            cluster.ask(new CreatePartitions(TOPIC, 2, List.of(), false));
+            Await.until(
+                    "the partition here does not hide the lack",
+                    () -> verify(cluster).missing().size() == 1);
+            assertContains("3 offsets that this topic lacks", verify(cluster).missing());
             source.deleteTopic(TOPIC);
             source.createTopic(TOPIC, 1, Map.of());
             source.append(FIRST, TestBatches.plain("in a new topic"));
@@ -317,6 +322,35 @@ final class LinkRequestsTest {
             Await.until(
                     "only the copied quota is removed",
                     () -> cluster.ask(new DescribeQuotas()).quotas().keySet().equals(Set.of(own)));
+        }
+    }
+
+    @Test
+    void aSourceThatReturnsAfterAFailoverOverwritesNothing() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            QuotaEntity bob = new QuotaEntity(Optional.of("bob"), Optional.empty());
+            AlterQuotas own = new AlterQuotas(bob, Map.of(QuotaType.PRODUCER_BYTE_RATE, 5.0), List.of(), false);
+            cluster.ask(own);
+            cluster.source.createTopic(TOPIC, 1, Map.of());
+            LinkScope all = new LinkScope(List.of("*"), List.of(), List.of(), false, true, 0, false, true);
+            cluster.ask(new CreateLink(LINK, cluster.contact, all, 0));
+            assertEquals(List.of(), verify(cluster).missing());
+            Await.until(
+                    "the quota is overwritten",
+                    () -> cluster.ask(new DescribeQuotas()).quotas().isEmpty());
+
+            cluster.ask(new PromoteTopics(LINK, List.of("*"), Mode.FORCE));
+            awaitPromoted(cluster);
+            cluster.ask(own);
+            cluster.source.setAccess(
+                    new SourceAccess.Acls(List.of(), List.of()),
+                    new SourceAccess.Quotas(Map.of(bob, Map.of(QuotaType.PRODUCER_BYTE_RATE, 9.0)), List.of()),
+                    List.of());
+            cluster.source.createTopic("unseen", 1, Map.of());
+
+            assertContains("not copied after a failover", verify(cluster).notes());
+            assertEquals(
+                    Map.of(bob, own.set()), cluster.ask(new DescribeQuotas()).quotas());
         }
     }
 

@@ -185,6 +185,13 @@ final class LinkSchemasTest {
 
         assertContains("promoted topics may use them", verify().notes());
         assertEquals(List.of("moved-value@1"), versions(standby));
+
+        primary.ask(new DeleteSubject("moved-value", true));
+        SchemaVersion again = register(primary, "moved-value", record("Moved", "\"string\""));
+        copyOneRecord();
+        assertEquals(List.of(), verify().missing());
+        assertEquals(List.of("moved-value@1", "moved-value.replaced@2 deleted"), versions(standby));
+        assertContains("string", schema(standby, again.id()));
     }
 
     private SourceContact exporting() {
@@ -211,6 +218,7 @@ final class LinkSchemasTest {
         return Await.value(
                 "the copy has a leader",
                 () -> standby.retry(new DescribeLinks(Optional.of(LINK))).links().getFirst().topics().stream()
+                        .filter(topic -> topic.name().equals(FIRST.topic()))
                         .flatMap(topic -> topic.partitions().stream())
                         .findFirst());
     }

@@ -29,7 +29,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * The one way in which a feature calls this broker and other brokers. No call checks a client's rights.
+ * Calls this broker and other brokers for a feature. No call checks a client's rights.
  *
  * <p>Threading: safe for use by several threads; the calls block. Errors: {@link RequestException}, with {@code TIMEOUT} when the time is up.
  */
@@ -42,9 +42,6 @@ public record ClusterCaller(KernelServices kernel) {
     private static final Duration LOCAL_WAIT = Duration.ofMinutes(10);
 
     private static final int AT_ONCE = 32;
-
-    /** Between two attempts. */
-    public static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
     /** After these errors nothing was done, and another broker may lead soon. */
     public static final Set<ErrorCode> NOT_DONE =
@@ -82,11 +79,6 @@ public record ClusterCaller(KernelServices kernel) {
         var _ = committed(kernel.metadata().change(decision));
     }
 
-    /** Asks this broker, without a check of rights. */
-    public <R extends Response> R askHere(Request<R> request) throws InterruptedException {
-        return await(kernel.router().submit(request, RequestContext.LOCAL), COMMIT);
-    }
-
     /** Asks a broker, and waits for five seconds at most. */
     public <R extends Response> R ask(BrokerId broker, Request<R> request) throws InterruptedException {
         return ask(broker, request, ANSWER);
@@ -96,7 +88,7 @@ public record ClusterCaller(KernelServices kernel) {
     public <R extends Response> R ask(BrokerId broker, Request<R> request, Duration atMost)
             throws InterruptedException {
         return broker.equals(kernel.self())
-                ? await(kernel.router().submit(request, RequestContext.LOCAL), atMost)
+                ? awaitOrCancel(kernel.router().submit(request, RequestContext.LOCAL), atMost)
                 : kernel.peers().ask(broker, request, atMost);
     }
 
@@ -113,7 +105,8 @@ public record ClusterCaller(KernelServices kernel) {
     }
 
     /** Repeats an attempt after some errors. Throws the last error when the time is up. */
-    public static <T> T retry(Duration atMost, Set<ErrorCode> after, Attempt<T> attempt) throws InterruptedException {
+    public static <T> T retry(Duration atMost, Duration pause, Set<ErrorCode> after, Attempt<T> attempt)
+            throws InterruptedException {
         long start = System.nanoTime();
         while (true) {
             try {
@@ -123,7 +116,7 @@ public record ClusterCaller(KernelServices kernel) {
                     throw e;
                 }
             }
-            Thread.sleep(RETRY_PAUSE);
+            Thread.sleep(pause);
         }
     }
 
@@ -138,12 +131,13 @@ public record ClusterCaller(KernelServices kernel) {
             @Override
             public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext client) {
                 try {
-                    return CompletableFuture.completedFuture(retry(LEADER_WAIT, NOT_DONE, _ -> {
-                        BrokerId target = destination(request, local, client);
-                        return target.equals(kernel.self())
-                                ? await(local.submit(request, client), LOCAL_WAIT)
-                                : kernel.peers().ask(target, request, COMMIT);
-                    }));
+                    return CompletableFuture.completedFuture(retry(
+                            LEADER_WAIT, LEADER_WAIT.dividedBy(20), NOT_DONE, _ -> {
+                                BrokerId target = destination(request, local, client);
+                                return target.equals(kernel.self())
+                                        ? await(local.submit(request, client), LOCAL_WAIT)
+                                        : kernel.peers().ask(target, request, COMMIT);
+                            }));
                 } catch (RequestException e) {
                     return CompletableFuture.failedFuture(e);
                 } catch (InterruptedException _) {
@@ -216,10 +210,20 @@ public record ClusterCaller(KernelServices kernel) {
 
     /** Waits for a change of replicated state. */
     public <T> T committed(CompletableFuture<T> change) throws InterruptedException {
-        return await(change, COMMIT);
+        return awaitOrCancel(change, COMMIT);
     }
 
-    /** Waits for a future. */
+    /** A cancelled change that has not begun is skipped, so it cannot run beside the caller's next attempt. */
+    private <T> T awaitOrCancel(CompletableFuture<T> answer, Duration atMost) throws InterruptedException {
+        try {
+            return await(answer, atMost);
+        } catch (RequestException e) {
+            answer.cancel(false);
+            throw e;
+        }
+    }
+
+    /** Waits for a future, and leaves the future running after a timeout. */
     public <T> T await(CompletableFuture<T> answer, Duration atMost) throws InterruptedException {
         try {
             return answer.get(atMost.toNanos(), TimeUnit.NANOSECONDS);

@@ -50,7 +50,7 @@ record BalanceHandlers(KernelServices kernel, BalanceJob job) {
             return Optional.of(
                     leader.get().equals(kernel.self())
                             ? job.describe()
-                            : kernel.peers().ask(leader.get(), new DescribeBalance(false), SURVEY_PATIENCE));
+                            : kernel.caller().ask(leader.get(), new DescribeBalance(false), SURVEY_PATIENCE));
         } catch (RequestException e) {
             return Optional.empty();
         }

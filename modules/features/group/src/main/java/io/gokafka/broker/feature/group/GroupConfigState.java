@@ -76,15 +76,7 @@ record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSetting
         int entries = there.size();
         leaveOut(group, there, here, terms, rules, findings);
         MarkedChanges<String, Value> changes = MarkedChanges.of(
-                there,
-                here,
-                terms.marks().all(),
-                terms.overwrites(),
-                (name, value) -> Marks.of(new ByteWriter()
-                        .text(group)
-                        .text(name)
-                        .text(value.text())
-                        .optional(value.owner())));
+                there, here, terms.marks().all(), terms.overwrites(), (name, value) -> mark(group, name, value));
         changes.kept().stream()
                 .filter(name ->
                         !texts(there).getOrDefault(name, "").equals(texts(here).get(name)))
@@ -102,7 +94,7 @@ record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSetting
         return new ImportReport(entries, findings);
     }
 
-    /** Removes the settings that this cluster cannot take. A setting with the same name here then counts as equal. */
+    /** Removes the settings that this cluster cannot take. An operator's setting of the same name then counts as equal. */
     private void leaveOut(
             String group,
             Map<String, Value> there,
@@ -125,7 +117,8 @@ record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSetting
         }
         why.forEach((name, reason) -> {
             there.remove(name);
-            if (!here.containsKey(name)) {
+            Value own = here.remove(name);
+            if (own == null || terms.marks().all().contains(mark(group, name, own))) {
                 findings.add(Finding.of(
                         Finding.Kind.MISSING,
                         "Settings of groups are not copied. Make them here by 'gokafka groups alter'",
@@ -169,6 +162,11 @@ record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSetting
         var _ = cluster.committed(cluster.kernel().metadata().alterConfig(request, rules));
         cluster.audit(
                 importer, Right.group(Operation.ALTER_CONFIGS, group), AlterGroupConfig.class, GroupAudit.of(request));
+    }
+
+    private static String mark(String group, String name, Value value) {
+        return Marks.of(
+                new ByteWriter().text(group).text(name).text(value.text()).optional(value.owner()));
     }
 
     private static Change change(String name, Optional<String> value) {

@@ -20,8 +20,10 @@ import io.gokafka.broker.transfer.Marks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -54,6 +56,9 @@ final class RegistryImport {
     private final Map<Integer, Entry> hereById = new HashMap<>();
     private final List<Finding> findings = new ArrayList<>();
 
+    /** The source's versions that are stored under another name. */
+    private final Set<Position> setAside = new HashSet<>();
+
     /** {@code equal} remembers the versions that were found equal; see {@link #digest}. */
     RegistryImport(RegistryContent there, RegistryContent here, ImportTerms terms, Leader leader, Set<String> equal) {
         this.there = there;
@@ -78,7 +83,7 @@ final class RegistryImport {
         }
         if (findings.stream().noneMatch(finding -> finding.kind() == Finding.Kind.OBSTACLE)) {
             for (Entry entry : replaced) {
-                setAside(entry);
+                replace(entry);
             }
             addVersions();
             deleteSoftly();
@@ -106,21 +111,37 @@ final class RegistryImport {
                         name(entry)));
     }
 
-    /**
-     * Whether the source has given a copied version's number to another schema, after a permanent deletion, and this registry may follow. A
-     * promoted topic may use the version, and a reference names the version by its number.
-     */
+    /** Whether the source has given a copied version's number to another schema, and no reference names that number. */
     private boolean isReplaceable(Entry entry) {
         Entry other = thereByName.get(entry.position());
         return other != null
                 && other.version().id() != entry.version().id()
                 && isCopied(entry)
-                && terms.promoted().isEmpty()
-                && here.versions().stream().flatMap(RegistryImport::references).noneMatch(entry.position()::equals);
+                && Stream.concat(
+                                here.versions().stream(), terms.promoted().isEmpty() ? Stream.empty() : wanted.stream())
+                        .flatMap(RegistryImport::references)
+                        .noneMatch(entry.position()::equals);
     }
 
-    /** Frees a version's number. Copied records may use the version's id, so the id stays as a deleted version of another subject. */
-    private void setAside(Entry entry) throws InterruptedException {
+    /** Copied records may use both ids. The source's schema gets the version's number, unless a promoted topic may use that version. */
+    private void replace(Entry own) throws InterruptedException {
+        Entry theirs = Objects.requireNonNull(thereByName.get(own.position()));
+        if (!terms.promoted().isEmpty()) {
+            setAside.add(own.position());
+            if (hereById.containsKey(theirs.version().id()) || addAside(theirs)) {
+                add(
+                        Finding.Kind.NOTE,
+                        "The source has replaced versions that stay here, because promoted topics may use them",
+                        name(own));
+            }
+        } else if (addAside(own) && make(new RegistryChange.Delete(own, true), own, Finding.Kind.OBSTACLE)) {
+            hereByName.remove(own.position());
+            terms.marks().change(List.of(), terms.isDryRun() ? List.of() : List.of(mark(own)));
+        }
+    }
+
+    /** Keeps a schema readable by its id, as a deleted version of another subject. */
+    private boolean addAside(Entry entry) throws InterruptedException {
         SchemaVersion v = entry.version();
         Entry aside = new Entry(
                 new SchemaVersion(v.subject() + REPLACED, v.id(), v.id(), v.type(), false, v.registeredAt(), v.guid()),
@@ -128,12 +149,8 @@ final class RegistryImport {
         if (!terms.isDryRun()) {
             terms.marks().change(List.of(mark(aside)), List.of());
         }
-        if (make(new RegistryChange.Add(aside, false), entry, Finding.Kind.OBSTACLE)
-                && make(new RegistryChange.Delete(aside, false), entry, Finding.Kind.OBSTACLE)
-                && make(new RegistryChange.Delete(entry, true), entry, Finding.Kind.OBSTACLE)) {
-            hereByName.remove(entry.position());
-            terms.marks().change(List.of(), terms.isDryRun() ? List.of() : List.of(mark(entry)));
-        }
+        return make(new RegistryChange.Add(aside, false), entry, Finding.Kind.OBSTACLE)
+                && make(new RegistryChange.Delete(aside, false), entry, Finding.Kind.OBSTACLE);
     }
 
     private void findClash(Entry entry) throws InterruptedException {
@@ -175,17 +192,11 @@ final class RegistryImport {
 
     private void addVersions() throws InterruptedException {
         if (!terms.isDryRun()) {
-            terms.marks()
-                    .change(
-                            wanted.stream()
-                                    .filter(entry -> !isHere(entry.position()))
-                                    .map(RegistryImport::mark)
-                                    .toList(),
-                            List.of());
+            terms.marks().change(wanted.stream().map(RegistryImport::mark).toList(), List.of());
         }
         for (Entry entry : wanted) {
             boolean isPresent = isHere(entry.position());
-            if (isPresent && (isKnownEqual(entry) || terms.isDryRun())) {
+            if (setAside.contains(entry.position()) || (isPresent && (isKnownEqual(entry) || terms.isDryRun()))) {
                 continue;
             }
             // A version of this name with another id would be another schema than the source means.

@@ -118,7 +118,7 @@ final class RegistryLeader {
             throw noLeader();
         }
         try {
-            return kernel.peers().ask(leader, request, ONE_TRY);
+            return kernel.caller().ask(leader, request, ONE_TRY);
         } catch (RequestException e) {
             if (e.code() == ErrorCode.UNSUPPORTED) { // a leader of an earlier version does not say what to do
                 metadata.image().level().require(FeatureLevel.SCHEMAS, PURPOSE);

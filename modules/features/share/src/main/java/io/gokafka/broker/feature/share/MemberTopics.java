@@ -91,12 +91,15 @@ final class MemberTopics {
         if (letters().isEmpty() || authorizer().hasAll(client)) {
             return Optional.empty();
         }
-        return check(Right.topic(Operation.WRITE, letters()))
-                .map(_ -> Failure.of(
-                        ErrorCode.TOPIC_DENIED,
-                        "topic '" + Printable.text(topic) + "' is no topic of the queue '" + Printable.text(group)
-                                + "', and this user may not write to the queue's dead-letter topic:"
-                                + " add the topic by 'gokafka queues create NAME --topic TOPIC'"));
+        return check(Right.topic(Operation.WRITE, letters())).map(_ -> foreignTopic(topic, group));
+    }
+
+    static Failure foreignTopic(String topic, String group) {
+        return Failure.of(
+                ErrorCode.TOPIC_DENIED,
+                "topic '" + Printable.text(topic) + "' is no topic of the queue '" + Printable.text(group)
+                        + "', and this user may not write to the queue's dead-letter topic:"
+                        + " add the topic by 'gokafka queues create NAME --topic TOPIC'");
     }
 
     private List<String> listedTopics() {

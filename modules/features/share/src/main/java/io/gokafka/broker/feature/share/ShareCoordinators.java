@@ -24,6 +24,7 @@ import java.util.function.BooleanSupplier;
  */
 record ShareCoordinators(KernelServices kernel, CoordinatorRuntime<ShareCoordinator> coordinators) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    static final Duration PAUSE = Duration.ofMillis(20);
     private static final Duration ONE_TRY = Duration.ofSeconds(1);
 
     /** Asks the coordinator of a group's state once. Fails with {@code TIMEOUT} as soon as a silent coordinator is replaced. */
@@ -33,8 +34,16 @@ record ShareCoordinators(KernelServices kernel, CoordinatorRuntime<ShareCoordina
         BooleanSupplier leads =
                 () -> coordinators.leaderOf(group).map(leader::equals).orElse(true);
         return leader.equals(kernel.self())
-                ? kernel.caller().ask(leader, request, timeout)
+                ? askWithoutCancelling(leader, request, timeout)
                 : kernel.peers().askWhile(leads, leader, request, timeout);
+    }
+
+    /** A write of a state goes on after a timeout here, as it does on another broker. */
+    private <R extends Response> R askWithoutCancelling(BrokerId broker, Request<R> request, Duration timeout)
+            throws InterruptedException {
+        return broker.equals(kernel.self())
+                ? kernel.caller().await(kernel.router().submit(request, RequestContext.LOCAL), timeout)
+                : kernel.caller().ask(broker, request, timeout);
     }
 
     private BrokerId stateLeader(String group) {
@@ -62,7 +71,7 @@ record ShareCoordinators(KernelServices kernel, CoordinatorRuntime<ShareCoordina
         var _ = repeat(
                 "the coordinator of the share group's state",
                 Set.of(),
-                _ -> kernel.caller().ask(stateLeader(request.group()), request, TIMEOUT));
+                _ -> askWithoutCancelling(stateLeader(request.group()), request, TIMEOUT));
     }
 
     /** Whether a share group exists, by the confirmed state of the group's coordinator. */
@@ -104,7 +113,7 @@ record ShareCoordinators(KernelServices kernel, CoordinatorRuntime<ShareCoordina
         after.addAll(alsoAfter);
         try {
             return ClusterCaller.retry(
-                    TIMEOUT, after, waited -> attempt.run(waited.compareTo(ONE_TRY) > 0 ? waited : ONE_TRY));
+                    TIMEOUT, PAUSE, after, waited -> attempt.run(waited.compareTo(ONE_TRY) > 0 ? waited : ONE_TRY));
         } catch (RequestException e) {
             throw after.contains(e.code())
                     ? new RequestException(

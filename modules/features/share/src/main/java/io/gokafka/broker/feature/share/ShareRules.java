@@ -1,31 +1,39 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.CheckShareGroup;
 import io.gokafka.api.request.CloseShareSession;
 import io.gokafka.api.request.DeleteShareOffsets;
+import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeShareOffsets;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.MeasureQueues;
 import io.gokafka.api.request.OpenShareState;
+import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.ReportStalledPartitions;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareAcknowledge;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.WriteShareStates;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.security.access.Asker;
 import io.gokafka.broker.security.access.Changes;
 import io.gokafka.broker.security.access.FeatureRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * The rights that the requests of queues need, as in Kafka. A fetch need not name its session's topics, so {@code ShareSessionHandler} checks the
@@ -73,12 +81,59 @@ final class ShareRules {
                 Right.group(Operation.READ, request.group()),
                 new TreeMap<>(request.offsets())
                         .entrySet().stream().map(each -> Changes.partition(each.getKey()) + "=" + each.getValue()));
-        Map<TopicPartition, Failure> refused =
+        Map<TopicPartition, Failure> unreadable =
                 who.check(Operation.READ, request.offsets().keySet());
-        Map<TopicPartition, Long> allowed = new HashMap<>(request.offsets());
-        allowed.keySet().removeAll(refused.keySet());
-        return who.ask(new AlterShareOffsets(request.group(), allowed))
-                .thenApply(result -> new AlterShareOffsets.Result(both(refused, result.failures())));
+        return deniedAdditions(request, who).thenCompose(denied -> {
+            Map<TopicPartition, Failure> refused = both(unreadable, denied);
+            Map<TopicPartition, Long> allowed = new HashMap<>(request.offsets());
+            allowed.keySet().removeAll(refused.keySet());
+            return who.ask(new AlterShareOffsets(request.group(), allowed))
+                    .thenApply(result -> new AlterShareOffsets.Result(both(refused, result.failures())));
+        });
+    }
+
+    /** A user whom an ACL denies the dead-letter topic adds no topic to the group; see {@link MemberTopics#checkMayOpen}. */
+    private static CompletableFuture<Map<TopicPartition, Failure>> deniedAdditions(
+            AlterShareOffsets request, Asker who) {
+        if (who.authorizer().hasAll(who.client())) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+        return who.ask(new DescribeConfig(new DescribeConfig.Resource.Group(request.group())))
+                .thenCompose(settings -> {
+                    String letters = valueOf(settings, DeadLetter.TOPIC_SETTING).strip();
+                    if (letters.isEmpty()
+                            || !who.authorizer().isDenied(who.client(), Right.topic(Operation.WRITE, letters))) {
+                        return CompletableFuture.completedFuture(Map.of());
+                    }
+                    List<String> listed =
+                            ShareGroupSetting.topics(valueOf(settings, ShareGroupSetting.QUEUE_TOPICS.key()));
+                    return usedTopics(request.group(), who)
+                            .thenApply(used -> request.offsets().keySet().stream()
+                                    .filter(partition ->
+                                            !used.contains(partition.topic()) && !listed.contains(partition.topic()))
+                                    .collect(Collectors.toMap(
+                                            partition -> partition,
+                                            partition ->
+                                                    MemberTopics.foreignTopic(partition.topic(), request.group()))));
+                });
+    }
+
+    private static String valueOf(DescribeConfig.Result settings, String name) {
+        return settings.entries().stream()
+                .filter(entry -> entry.name().equals(name))
+                .findFirst()
+                .flatMap(DescribeConfig.Entry::value)
+                .orElse("");
+    }
+
+    private static CompletableFuture<List<String>> usedTopics(String group, Asker who) {
+        return who.ask(new DescribeShareOffsets(group, Optional.empty()))
+                .thenApply(result ->
+                        result.partitions().stream().map(QueueFigures::topic).toList())
+                .exceptionallyCompose(failure -> failure.getCause() instanceof RequestException refusal
+                                && refusal.code() == ErrorCode.UNKNOWN_GROUP
+                        ? CompletableFuture.completedFuture(List.of())
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private static CompletableFuture<DeleteShareOffsets.Result> delete(DeleteShareOffsets request, Asker who) {

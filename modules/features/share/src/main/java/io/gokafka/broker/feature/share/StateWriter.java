@@ -6,7 +6,6 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.WriteShareStates;
 import io.gokafka.api.request.WriteShareStates.Outcome;
 import io.gokafka.api.request.WriteShareStates.Write;
-import io.gokafka.broker.request.ClusterCaller;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -174,7 +173,7 @@ final class StateWriter {
             }
         }
         try {
-            Thread.sleep(ClusterCaller.RETRY_PAUSE);
+            Thread.sleep(ShareCoordinators.PAUSE);
         } catch (InterruptedException _) {
             // Nobody interrupts a sender. The writes go on without the pause.
         }

@@ -192,7 +192,7 @@ final class ImportRound {
                 ownsTopic,
                 promoted,
                 marks,
-                scope().overwrites(),
+                scope().overwrites() && promoted.isEmpty(),
                 term,
                 number,
                 mode == Mode.COMPARE);

@@ -32,7 +32,8 @@ record PlacedGroups(ImportRound round, Marks marks) {
                 : new Finding(
                         Finding.Kind.MISSING,
                         finding.topic(),
-                        "Groups began here before the link had copied their positions, and may skip records. Stop their"
+                        "Groups began here before the link had copied their positions, and may skip records. Force the promotion to accept that."
+                                + " To go back to the source's positions, and repeat what was read here, stop their"
                                 + " members here, and run 'gokafka groups delete-offsets'",
                         finding.item());
     }

@@ -204,14 +204,14 @@ final class PromotionRules {
         return lacks;
     }
 
-    /** A partition that the source has added, or whose topic the source has created anew, is lacking as a whole. */
+    /** A partition that was added after the promotion, or whose topic the source has created anew, is lacking as a whole. */
     private static long firstLacking(Copy copy, int partition, SourceLogs.Bounds source) {
         if (partition >= copy.partitionCount() || !copy.isOf(source.topicId())) {
             return source.start();
         }
         return copy.partitions().stream()
-                .filter(status -> status.partition() == partition && status.state() == CopyStatus.State.PROMOTED)
-                .mapToLong(CopyStatus::end)
+                .filter(status -> status.partition() == partition)
+                .mapToLong(status -> status.state() == CopyStatus.State.PROMOTED ? status.end() : source.start())
                 .findFirst()
                 .orElse(source.end());
     }

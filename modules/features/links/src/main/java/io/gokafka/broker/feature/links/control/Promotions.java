@@ -39,6 +39,9 @@ final class Promotions {
     /** Equal ends prove little while producers run. So the ends must also stand still for this time. */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** The mark of a link whose last copies were promoted by force. A source that returns then has outdated ACLs and quotas. */
+    static final String FAILED_OVER = "failed over";
+
     /** Begins the outcome of a forced promotion. */
     private static final String FORCED = "The promotion was forced.";
 
@@ -79,7 +82,12 @@ final class Promotions {
         quiet.keySet().retainAll(catchingUp.stream().map(Copy::id).collect(Collectors.toSet()));
         copies.stream().filter(copy -> copy.state() == CopyState.COPYING).forEach(copy -> waits.remove(copy.id()));
         List<LinkDecisions.Step> steps = new ArrayList<>(complete(link, inState(copies, CopyState.SEALING)));
-        steps.addAll(force(link, inState(copies, CopyState.FORCING)));
+        List<LinkDecisions.Step> forced = force(link, inState(copies, CopyState.FORCING));
+        if (!forced.isEmpty()
+                && copies.stream().filter(copy -> copy.state().isCopying()).count() == forced.size()) {
+            LinkMarks.of(cluster, link.id(), SchemaCopier.MARKS).change(List.of(FAILED_OVER), List.of());
+        }
+        steps.addAll(forced);
         advance(link, steps);
         boolean hasCaughtUp = false;
         for (List<Copy> together : catchingUp.stream()

@@ -99,6 +99,10 @@ final class StateCopier {
     }
 
     private void copyAccess(ImportRound round, Source source) throws InterruptedException {
+        if (round.hasLinkMark(Promotions.FAILED_OVER)) {
+            round.add(Finding.of(Finding.Kind.NOTE, "ACLs and quotas are not copied after a failover", ""));
+            return;
+        }
         if (round.scope().copiesAcls()) {
             var _ = round.attempt("the ACLs", () -> {
                 AclRules acls = round.exported(source, AclRules.class, PortableState.WHOLE)
