@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -50,7 +52,11 @@ final class MoveFromKafkaIT {
 
     @BeforeAll
     static void start() throws Exception {
-        apache = ApacheKafka.start(ApacheKafka.Version.NEWEST, folder.resolve("kafka"), 3);
+        apache = ApacheKafka.start(
+                ApacheKafka.Version.NEWEST,
+                folder.resolve("kafka"),
+                3,
+                _ -> Map.of("log.retention.check.interval.ms", "500", "log.initial.task.delay.ms", "0"));
         old = apache.clients();
         cluster = TestCluster.ofThree(folder, "group-initial-rebalance-delay=0ms");
         here = new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));
@@ -112,13 +118,67 @@ final class MoveFromKafkaIT {
         cluster.awaitReady(copier);
         apache.awaitAll();
         assertSame(old, here, "orders");
-        assertEquals(latest(old), latest(here));
+        assertEquals(latest(old, "orders-latest"), latest(here, "orders-latest"));
 
         int before = read(here, "orders", COMMITTED).size();
         for (int producer = 0; producer < 5; producer++) { // the ids of these producers are in the copied batches too
             write(here, "orders", 0, 10);
         }
         assertEquals(before + 50, read(here, "orders", COMMITTED).size());
+    }
+
+    @Test
+    void aLimitedLinkNeedsNoCommandWhileKafkaDeletesCompactsAndReassigns() throws Exception {
+        TopicPartition keys = new TopicPartition("busy-keys", 0);
+        create("busy-log", Map.of("segment.bytes", "1048576", "retention.bytes", "2097152"));
+        try (Admin admin = old.admin()) {
+            Kafka.get(admin.createTopics(List.of(new NewTopic(keys.topic(), Map.of(0, List.of(0)))
+                            .configs(Map.of(
+                                    "cleanup.policy",
+                                    "compact",
+                                    "segment.ms",
+                                    "100",
+                                    "min.cleanable.dirty.ratio",
+                                    "0.01"))))
+                    .all());
+            Kafka.awaitLeaders(admin, keys.topic(), 1);
+            writeMegabytes("busy-log", 4);
+            links.run("create", "busy", "--from", old.bootstrap(), "--topics", "busy-*", "--rate", "200KiB");
+            for (int broker : List.of(1, 2, 0)) {
+                writeMegabytes("busy-log", 2);
+                long before = read(old, keys.topic(), COMMITTED).stream()
+                        .mapToLong(ConsumerRecord::offset)
+                        .max()
+                        .orElse(0);
+                Await.until("Kafka has compacted the earlier epoch away", Kafka.PATIENCE, () -> {
+                    write(old, keys.topic(), 0, 20);
+                    return read(old, keys.topic(), COMMITTED).getFirst().offset() > before;
+                });
+                Kafka.get(admin.alterPartitionReassignments(
+                                Map.of(keys, Optional.of(new NewPartitionReassignment(List.of(broker)))))
+                        .all());
+                Await.until(
+                        "the partition has moved",
+                        Kafka.PATIENCE,
+                        () -> Kafka.get(admin.listPartitionReassignments().reassignments())
+                                .isEmpty());
+            }
+        }
+
+        links.run("promote", "busy", "--topics", "*");
+
+        assertEquals(latest(old, keys.topic()), latest(here, keys.topic()));
+        List<String> kept = texts(read(old, "busy-log", COMMITTED));
+        assertTrue(read(old, "busy-log", COMMITTED).getFirst().offset() > 0, "Kafka's retention has deleted records");
+        assertTrue(Set.copyOf(texts(read(here, "busy-log", COMMITTED))).containsAll(kept));
+    }
+
+    private static void writeMegabytes(String topic, int megabytes) {
+        try (KafkaProducer<String, String> producer = old.producer()) {
+            for (int i = 0; i < 100 * megabytes; i++) {
+                Kafka.get(producer.send(new ProducerRecord<>(topic, 0, "k", "x".repeat(10_000))));
+            }
+        }
     }
 
     @Test
@@ -274,9 +334,9 @@ final class MoveFromKafkaIT {
     }
 
     /** Each side compacts by itself, so only the last record of each key must be the same. */
-    private static Map<String, String> latest(Kafka kafka) {
+    private static Map<String, String> latest(Kafka kafka, String topic) {
         Map<String, String> latest = new TreeMap<>();
-        read(kafka, "orders-latest", COMMITTED).forEach(each -> latest.put(each.partition() + each.key(), text(each)));
+        read(kafka, topic, COMMITTED).forEach(each -> latest.put(each.partition() + each.key(), text(each)));
         return latest;
     }
 
