@@ -18,6 +18,7 @@ import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.CopyState;
 import io.gokafka.broker.transfer.AclRules;
 import io.gokafka.broker.transfer.Finding;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +30,9 @@ import java.util.function.Predicate;
 
 /** Compares everything but the records with a link's source; see {@link VerifyLink}. For one thread and one use. */
 final class LinkVerifier {
+    private static final Duration RETRY_TIME = Duration.ofSeconds(5);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
+
     private final LinkParts parts;
     private final LinkSet link;
     private final Source source;
@@ -136,8 +140,7 @@ final class LinkVerifier {
                 .forEach(
                         copy -> missing("The groups are not compared in partitions without a leader, of", copy.name()));
         ImportRound.Mode mode = link.isPaused() ? ImportRound.Mode.COMPARE : ImportRound.Mode.VERIFY;
-        ImportRound round = new ImportRound(parts, link, StateCopier.targets(source, copies), mode);
-        var _ = state.copy(round, source);
+        ImportRound round = settledRound(copies, state, mode);
         SchemaCopier.Copied registry = schemas.sync(link, mode);
         findings.addAll(round.findings());
         findings.addAll(registry.findings());
@@ -148,6 +151,21 @@ final class LinkVerifier {
                 LinkErrors.plural(registry.versions(), "schema version"),
                 LinkErrors.plural(round.tally(AclRules.class).entries(), "ACL"),
                 LinkErrors.plural(round.tally(SourceAccess.Quotas.class).entries(), "quota"));
+    }
+
+    /** Repeats a round that has failed for a passing reason, as while a new cluster elects its coordinators. */
+    private ImportRound settledRound(List<Copy> copies, StateCopier state, ImportRound.Mode mode)
+            throws InterruptedException {
+        long start = parts.nanos().getAsLong();
+        while (true) {
+            ImportRound round = new ImportRound(parts, link, StateCopier.targets(source, copies), mode);
+            var _ = state.copy(round, source);
+            if (round.findings().stream().noneMatch(finding -> finding.kind() == Finding.Kind.FAILED)
+                    || parts.nanos().getAsLong() - start > RETRY_TIME.toNanos()) {
+                return round;
+            }
+            Thread.sleep(RETRY_PAUSE);
+        }
     }
 
     private void missing(String text, String item) {
