@@ -139,6 +139,9 @@ final class ApacheKafka implements AutoCloseable {
         } else {
             listeners += ",CONTROLLER://127.0.0.1:" + ports.get(id)[1];
             settings.putAll(kraft(id));
+            settings.put("share.coordinator.state.topic.num.partitions", "3");
+            settings.put("share.coordinator.state.topic.replication.factor", replicas);
+            settings.put("share.coordinator.state.topic.min.isr", "1");
         }
         settings.putAll(more);
         settings.put("listeners", listeners);

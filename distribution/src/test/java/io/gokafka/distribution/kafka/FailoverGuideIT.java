@@ -31,7 +31,7 @@ final class FailoverGuideIT {
         try (RegistryCluster primary = RegistryCluster.start(folder.resolve("primary"), 1);
                 RegistryCluster standby = RegistryCluster.start(folder.resolve("standby"), 3)) {
             GuideCommands guide;
-            try (ApacheKafka apache = startKafka(folder.resolve("kafka"));
+            try (ApacheKafka apache = ApacheKafka.start(ApacheKafka.Version.NEWEST, folder.resolve("kafka"), 1);
                     RegistryCluster registry = RegistryCluster.start(folder.resolve("registry"), 1)) {
                 guide = new GuideCommands(
                         "guides/moving-from-kafka.md",
@@ -54,17 +54,6 @@ final class FailoverGuideIT {
             guide.assertAllRun();
             finish(primary);
         }
-    }
-
-    private static ApacheKafka startKafka(Path folder) throws Exception {
-        return ApacheKafka.start(
-                ApacheKafka.Version.NEWEST,
-                folder,
-                1,
-                _ -> Map.of(
-                        "share.coordinator.state.topic.replication.factor", "1",
-                        "share.coordinator.state.topic.min.isr", "1",
-                        "share.coordinator.state.topic.num.partitions", "1"));
     }
 
     private void moveIn(GuideCommands guide, Kafka kafka, String registry) throws Exception {
