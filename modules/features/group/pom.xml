@@ -11,6 +11,11 @@
   <artifactId>gokafka-feature-group</artifactId>
   <name>gokafka: feature group</name>
 
+  <properties>
+    <!-- The broker waits for these tests, and few other modules are left to use the second core. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gokafka</groupId>
