@@ -42,13 +42,18 @@ class ClusterFaultsTest {
 
     private TestCluster cluster;
 
+    /** A leader stays the leader, so that a test can go on with that leader. */
     @BeforeEach
     void open() {
+        open("1h");
+    }
+
+    private void open(String rebalanceDelay) {
         cluster = new TestCluster(
                 new JGroupsConsensusProvider(),
                 new InMemoryStorageProvider(),
                 root,
-                new Settings(Map.of("consensus.jgroups.rebalance-delay", "200ms")),
+                new Settings(Map.of("consensus.jgroups.rebalance-delay", rebalanceDelay)),
                 4);
     }
 
@@ -156,7 +161,10 @@ class ClusterFaultsTest {
 
     @Test
     void leadershipGoesBackToThePreferredReplica() {
+        cluster.close();
+        open("200ms");
         List<TestReplica> replicas = cluster.startThree();
+        Await.until("the preferred replica leads", replicas.getFirst()::leads);
         TestReplica leader = TestCluster.leader(replicas);
         leader.commit("a");
         TestCluster.awaitSame(replicas);
