@@ -2,7 +2,7 @@ import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.storage.rocksdb.RocksStorageProvider;
 
 /**
- * Storage in RocksDB, one database a broker; chosen by {@code storage=rocksdb}. Nothing is exported: the plugin is used
+ * A shared log for all partitions of a broker, with RocksDB as the offset index; chosen by {@code storage=rocksdb}. Nothing is exported: the plugin is used
  * through {@link StorageProvider}.
  *
  * <p>RocksDB comes without a module descriptor, so it stays in this plugin's layer, and the plugin may not be linked into the

@@ -27,6 +27,28 @@ public interface StorageProvider {
     Storage open(StorageContext context);
 
     /**
+     * As {@link #open(StorageContext)}, for a storage whose format depends on the feature level, or which can delay its writes until a sync. The broker
+     * calls this method. A provider that wraps another provider hands the call on.
+     *
+     * <p>Optional: by default, the use makes no difference.
+     */
+    default Storage open(StorageContext context, StorageUse use) {
+        return open(context);
+    }
+
+    /**
+     * Whether a directory has an older format than an empty directory would get at a feature level. {@code gokafka storage convert} then copies the data
+     * to the newer format. Changes nothing.
+     *
+     * <p>Optional: by default, a storage has one format.
+     *
+     * @throws StorageException when the directory cannot be read
+     */
+    default boolean hasOlderFormat(StorageContext context, int featureLevel) {
+        return false;
+    }
+
+    /**
      * Opens the storage of a broker that does not run, to be looked at: nothing is changed, see {@link StorageInspection}. The
      * directory is locked against brokers; it may be on a file system that takes no writes.
      *

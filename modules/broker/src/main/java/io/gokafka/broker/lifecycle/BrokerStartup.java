@@ -7,6 +7,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.consensus.Durability;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Security;
@@ -14,6 +15,7 @@ import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
+import io.gokafka.api.storage.StorageUse;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
@@ -132,14 +134,17 @@ public final class BrokerStartup {
         ClientTransport connections = parts.add("connections", plugins.connect(security.toPeers()));
         Identity identity = identity(directory, connections, security.toPeers(), formerPeers);
         RunningBroker running = new RunningBroker(info, config.dataDirectory(), parts);
-        Admission admission = new Admission(
-                directory, config, new MemberCalls(process(directory, identity), connections), answers, running);
+        MemberCalls calls = new MemberCalls(process(directory, identity), connections);
+        Admission admission = new Admission(directory, config, calls, answers, running);
         admission.await();
+        StorageLevel level = new StorageLevel(
+                calls, config.joinAddresses(), plugins.settings().get(IdentityKeys.HOLD_FEATURE_LEVEL));
+        StorageUse use = new StorageUse(level, config.durability() == Durability.SYNC);
         Storage storage = parts.add(
                 "storage",
                 new StorageRepair(directory, identity, Clock.systemUTC())
                         .open(folder -> plugins.storage()
-                                .open(new StorageContext(folder, plugins.settings(), Clock.systemUTC()))));
+                                .open(new StorageContext(folder, plugins.settings(), Clock.systemUTC()), use)));
         beginHistory(directory, identity, storage);
         Consensus consensus = parts.add("consensus", instances.watch(startConsensus(identity, security.ports())));
 

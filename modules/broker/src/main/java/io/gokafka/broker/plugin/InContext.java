@@ -17,6 +17,7 @@ import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.api.storage.StorageUse;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.Transport;
@@ -44,6 +45,16 @@ final class InContext {
         @Override
         public Storage open(StorageContext context) {
             return withContextLoader(plugin, () -> plugin.open(context));
+        }
+
+        @Override
+        public Storage open(StorageContext context, StorageUse use) {
+            return withContextLoader(plugin, () -> plugin.open(context, use));
+        }
+
+        @Override
+        public boolean hasOlderFormat(StorageContext context, int featureLevel) {
+            return withContextLoader(plugin, () -> plugin.hasOlderFormat(context, featureLevel));
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.api.storage.StorageUse;
 import io.gokafka.broker.offline.ConversionListener.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Takes all logs, votes and snapshots of a broker from one storage to another.
+ * Takes all logs, votes and snapshots of a broker from one storage to another, or to a newer format of the same storage.
  *
  * <p><b>What a kill leaves.</b> The new storage grows in a folder of its own, and nothing refers to it until all of it was closed,
  * opened again and compared with the old one, byte for byte. Then one atomic change of {@code broker.properties} makes it the
@@ -48,6 +49,7 @@ public final class Conversion {
     private final LogConfig config;
     private final ConversionListener listener;
     private long bytes;
+    private int featureLevel;
 
     /**
      * A conversion that has not begun.
@@ -83,6 +85,7 @@ public final class Conversion {
         Path target = broker.path().resolve(folder.name());
         new OldFolders(broker).removeUnfinished(folder);
         Folders.checkSpace(source, target);
+        featureLevel = StoredLevel.read(from, context(source));
         Folders.create(target);
         int logs;
         try (Storage old = open(from, source)) {
@@ -159,7 +162,11 @@ public final class Conversion {
     }
 
     private Storage open(StorageProvider provider, Path folder) {
-        return provider.open(new StorageContext(folder, settings, Clock.systemUTC()));
+        return provider.open(context(folder), new StorageUse(() -> featureLevel, true));
+    }
+
+    private StorageContext context(Path folder) {
+        return new StorageContext(folder, settings, Clock.systemUTC());
     }
 
     /**

@@ -62,7 +62,10 @@ public enum FeatureLevel {
      */
     BROKER_CONFIGS(12, Map.of()),
 
-    /** Links copy schemas, queues and the settings of groups, and mark what they have copied. Schemas have GUIDs and metadata. */
+    /**
+     * Links copy schemas, queues and the settings of groups, and mark what they have copied. Schemas have GUIDs and metadata. {@code
+     * storage=rocksdb} creates a shared log.
+     */
     STANDBY(13, Map.of());
 
     /** The highest level that this version knows. */

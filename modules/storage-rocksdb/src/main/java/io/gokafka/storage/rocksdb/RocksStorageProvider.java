@@ -1,23 +1,41 @@
 package io.gokafka.storage.rocksdb;
 
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.api.storage.StorageUse;
+import io.gokafka.storage.rocksdb.common.RocksSettings;
+import io.gokafka.storage.rocksdb.legacy.LegacyLayout;
+import io.gokafka.storage.rocksdb.shared.SharedInspection;
+import io.gokafka.storage.rocksdb.shared.SharedStorage;
+import io.gokafka.storage.rocksdb.shared.StorageDirectory;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The storage named {@code rocksdb}: one RocksDB database in the broker's data directory.
+ * The storage named {@code rocksdb}: all partitions append to shared files, and RocksDB is the index of those files. A directory that was created below
+ * feature level 13 has whole logs in a RocksDB database, and keeps that layout until the directory is converted.
  *
- * <p><b>Durability and failure.</b> Opening writes again and syncs what a crash left in the write-ahead log. A database that is
- * damaged is not opened ({@link io.gokafka.api.storage.CorruptLogException}): with it, none of the broker's logs. Damage that is met later, when RocksDB merges tables,
- * fails all changes, and is noted in the directory, so that it is never opened again.
+ * <p><b>Durability and failure.</b> Opening makes durable what a crash has left. Damage that may have touched any log is a {@link CorruptLogException}.
  */
 public final class RocksStorageProvider implements StorageProvider {
+    private static final System.Logger LOG = System.getLogger(RocksStorageProvider.class.getName());
+    private static final int SHARED_LOG_LEVEL = 13;
+
+    private enum Layout {
+        NONE,
+        DATABASE,
+        SHARED_LOG
+    }
+
     /** Does nothing: for the service loader. */
     public RocksStorageProvider() {}
 
@@ -33,12 +51,36 @@ public final class RocksStorageProvider implements StorageProvider {
 
     @Override
     public Storage open(StorageContext context) {
+        return open(context, new StorageUse(() -> SHARED_LOG_LEVEL, false));
+    }
+
+    @Override
+    public Storage open(StorageContext context, StorageUse use) {
         RocksSettings settings = RocksSettings.of(context.settings());
         if (!Files.isDirectory(context.directory()) || !Files.isWritable(context.directory())) {
             throw new StorageException(
                     "the storage directory " + context.directory() + " is not a directory that can be written to");
         }
-        return RocksStorage.open(context.directory(), settings, context.clock(), Database::wal);
+        boolean isShared = switch (layoutOf(context.directory())) {
+            case NONE -> use.featureLevel().getAsInt() >= SHARED_LOG_LEVEL;
+            case DATABASE -> false;
+            case SHARED_LOG -> true;
+        };
+        if (!isShared) {
+            LOG.log(
+                    Level.INFO,
+                    "{0} has whole logs in a database. From feature level {1} on, ''gokafka storage convert --to rocksdb'' turns those logs into the faster shared log",
+                    context.directory(),
+                    SHARED_LOG_LEVEL);
+        }
+        return isShared
+                ? SharedStorage.open(context, settings, !use.syncsAppends())
+                : LegacyLayout.open(context, settings);
+    }
+
+    @Override
+    public boolean hasOlderFormat(StorageContext context, int featureLevel) {
+        return featureLevel >= SHARED_LOG_LEVEL && layoutOf(context.directory()) == Layout.DATABASE;
     }
 
     @Override
@@ -46,7 +88,25 @@ public final class RocksStorageProvider implements StorageProvider {
         if (!Files.isDirectory(context.directory())) {
             throw new StorageException("there is no storage directory " + context.directory());
         }
+        RocksSettings settings = RocksSettings.of(context.settings());
         return Optional.of(
-                RocksInspection.open(context.directory(), RocksSettings.of(context.settings()), context.clock()));
+                layoutOf(context.directory()) == Layout.SHARED_LOG
+                        ? SharedInspection.open(context.directory(), settings)
+                        : LegacyLayout.inspect(context, settings));
+    }
+
+    private static Layout layoutOf(Path directory) {
+        try {
+            boolean hasDatabase = LegacyLayout.isIn(directory);
+            boolean hasSharedLog = new StorageDirectory(directory).hasSharedLog();
+            if (hasDatabase && hasSharedLog) {
+                throw new StorageException(
+                        directory
+                                + " has both a shared log and a database of whole logs (db, synced): move one of them elsewhere");
+            }
+            return hasSharedLog ? Layout.SHARED_LOG : hasDatabase ? Layout.DATABASE : Layout.NONE;
+        } catch (IOException e) {
+            throw new StorageException("cannot read the storage directory " + directory, e);
+        }
     }
 }

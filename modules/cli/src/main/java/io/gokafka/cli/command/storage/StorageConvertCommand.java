@@ -4,11 +4,13 @@ import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.broker.config.LogKeys;
 import io.gokafka.broker.offline.Conversion;
 import io.gokafka.broker.offline.Folders;
 import io.gokafka.broker.offline.StoppedBroker;
+import io.gokafka.broker.offline.StoredLevel;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
@@ -18,9 +20,11 @@ import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.Progress;
 import java.io.IOException;
+import java.time.Clock;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a stopped broker's data to another storage plugin. */
+/** Converts a stopped broker's data to another storage plugin, or to the newest format of its own plugin. */
 public final class StorageConvertCommand implements Command {
     @Parameter(
             names = "--from",
@@ -50,17 +54,17 @@ public final class StorageConvertCommand implements Command {
         if (target == null) {
             throw CliException.usage("--to is missing; it names the storage plugin that the data is for, as rocksdb");
         }
-        if (target.equals(from)) {
-            throw CliException.usage("--from and --to are both '" + target + "'; there is nothing to convert");
-        }
         Progress progress = new Progress(invocation.err(), Terminal.errorIsScreen(), System::nanoTime);
         try (StoppedBroker broker = StoppedBroker.toChange(StorageOptions.directory(invocation))) {
             StorageProvider toProvider = storage.provider(invocation, target);
             long total = Folders.size(broker.storageFolder());
             ConversionProgress listener = new ConversionProgress(progress, total);
-            String done = broker.storage().equals(target)
-                    ? "the data of broker '" + broker.id() + "' is that of storage=" + target + " already"
-                    : convert(invocation, broker, toProvider, listener);
+            Optional<String> needless =
+                    broker.storage().equals(target) ? whyNeedless(invocation, broker, toProvider) : Optional.empty();
+            if (needless.isPresent() && target.equals(from)) {
+                throw CliException.usage("--from and --to are both '" + target + "'; there is nothing to convert");
+            }
+            String done = needless.isPresent() ? needless.get() : convert(invocation, broker, toProvider, listener);
             String rest = deleteSource ? deleted(Conversion.deleteOld(broker, listener)) : "";
             progress.end();
             output.showLine(
@@ -77,6 +81,23 @@ public final class StorageConvertCommand implements Command {
         }
     }
 
+    /** For data that is the target's already. Empty when the data has an older format than the cluster's feature level allows. */
+    private Optional<String> whyNeedless(Invocation invocation, StoppedBroker broker, StorageProvider provider) {
+        StorageContext context =
+                new StorageContext(broker.storageFolder(), storage.settings(invocation, provider), Clock.systemUTC());
+        if (!provider.hasOlderFormat(context, Integer.MAX_VALUE)) {
+            return Optional.of(
+                    "the data of broker '" + broker.id() + "' is that of storage=" + provider.name() + " already");
+        }
+        int level = StoredLevel.read(provider, context);
+        return provider.hasOlderFormat(context, level)
+                ? Optional.empty()
+                : Optional.of(
+                        "the data of broker '" + broker.id() + "' is that of storage=" + provider.name()
+                                + " already, in the format of feature level " + level
+                                + ". For the newer format, finish the upgrade, let this broker run at the new level, and convert again");
+    }
+
     private String convert(
             Invocation invocation, StoppedBroker broker, StorageProvider toProvider, ConversionProgress listener)
             throws IOException {
@@ -88,8 +109,12 @@ public final class StorageConvertCommand implements Command {
         LogConfig config = new LogConfig(settings.get(LogKeys.SEGMENT_BYTES), settings.get(LogKeys.SEGMENT_AGE));
         Conversion.Result result = new Conversion(broker, fromProvider, toProvider, settings, config, listener).run();
         return "converted " + Amounts.plural(result.logs(), "log") + ", " + Amounts.bytes(result.bytes())
-                + ", from " + fromProvider.name() + " to " + toProvider.name() + ", and compared them\nnow set storage="
-                + toProvider.name() + " in the broker's configuration, and start it\n"
+                + (fromProvider.name().equals(toProvider.name())
+                        ? ", to the newest format of " + toProvider.name()
+                                + ", and compared them\nnow start the broker\n"
+                        : ", from " + fromProvider.name() + " to " + toProvider.name()
+                                + ", and compared them\nnow set storage=" + toProvider.name()
+                                + " in the broker's configuration, and start it\n")
                 + (deleteSource
                         ? ""
                         : "the old data is kept in " + result.oldFolder()

@@ -7,8 +7,10 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.api.storage.StorageUse;
 import io.gokafka.broker.offline.Rejoin;
 import io.gokafka.broker.offline.StoppedBroker;
+import io.gokafka.broker.offline.StoredLevel;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
@@ -45,14 +47,20 @@ public final class StorageRejoinCommand implements Command {
 
     private Path keepOnlyReplicas(Invocation invocation, StoppedBroker broker) {
         List<LogId> logs;
+        int level;
         try (StorageInspection inspection = storage.inspect(invocation, broker)) {
             logs = Rejoin.onlyReplicas(broker, inspection);
+            level = StoredLevel.of(inspection);
         }
         StorageProvider provider = storage.provider(invocation, broker.storage());
         Settings settings = storage.settings(invocation, provider);
         return logs.isEmpty()
                 ? Rejoin.apply(broker)
                 : Rejoin.applyKeeping(
-                        broker, logs, folder -> provider.open(new StorageContext(folder, settings, Clock.systemUTC())));
+                        broker,
+                        logs,
+                        folder -> provider.open(
+                                new StorageContext(folder, settings, Clock.systemUTC()),
+                                new StorageUse(() -> level, true)));
     }
 }

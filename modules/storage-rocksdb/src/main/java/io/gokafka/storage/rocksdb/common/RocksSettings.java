@@ -1,0 +1,90 @@
+package io.gokafka.storage.rocksdb.common;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import java.util.List;
+
+/**
+ * The settings of this storage.
+ *
+ * @param memory bytes of native memory for blocks that were read and for what is not yet in a table
+ * @param writeBuffers the part of it that may be taken by what is not yet in a table
+ * @param maxOpenFiles files that are kept open, at most
+ * @param maxWal RocksDB is flushed after so many bytes of the shared log, or of a database's write-ahead log
+ * @param minBlob in a database of whole logs, batches of so many bytes or more are kept apart from the keys
+ * @param fileSize bytes after which a file of the shared log is complete
+ * @param rewriteRate bytes a second that are copied out of mostly dead files
+ */
+public record RocksSettings(
+        long memory, long writeBuffers, int maxOpenFiles, long maxWal, long minBlob, long fileSize, long rewriteRate) {
+    public static final ConfigKey<Long> MEMORY = ConfigKey.bytes(
+            "storage.rocksdb.memory",
+            "128MiB",
+            16L << 20,
+            1L << 40,
+            "Native memory outside the Java heap, for the block cache and the write buffers of all" + " partitions.");
+
+    public static final ConfigKey<Long> WRITE_BUFFERS = ConfigKey.bytes(
+            "storage.rocksdb.write-buffers",
+            "64MiB",
+            4L << 20,
+            64L << 30,
+            "The part of storage.rocksdb.memory for write buffers (memtables), which are flushed when it is"
+                    + " used up. Must be less than storage.rocksdb.memory.");
+
+    public static final ConfigKey<Integer> MAX_OPEN_FILES = ConfigKey.integer(
+            "storage.rocksdb.max-open-files",
+            1024,
+            32,
+            1_000_000,
+            "The most open files, over all partitions; at most a quarter of ulimit -n.");
+
+    public static final ConfigKey<Long> MAX_WAL = ConfigKey.bytes(
+            "storage.rocksdb.max-wal",
+            "256MiB",
+            4L << 20,
+            64L << 30,
+            "The index is flushed after so many bytes of the shared log; a start after a crash reads those bytes again. With a database of whole logs: the size of the write-ahead log.");
+
+    public static final ConfigKey<Long> MIN_BLOB = ConfigKey.bytes(
+            "storage.rocksdb.min-blob",
+            "1KiB",
+            0,
+            1L << 30,
+            "Only for a database of whole logs: batches of at least this size go to blob files, and smaller batches to the tables.");
+
+    public static final ConfigKey<Long> FILE_SIZE = ConfigKey.bytes(
+            "storage.rocksdb.file-size",
+            "128MiB",
+            1L << 10,
+            1L << 30,
+            "The size of a file of the shared log. Space is freed file by file, and a start after a crash replays the last file.");
+    public static final ConfigKey<Long> REWRITE_RATE = ConfigKey.bytes(
+            "storage.rocksdb.rewrite-rate",
+            "64MiB",
+            64L << 10,
+            1L << 40,
+            "The most bytes a second that are copied out of mostly dead files, so that those files can be deleted.");
+
+    public static List<ConfigKey<?>> keys() {
+        return List.of(MEMORY, WRITE_BUFFERS, MAX_OPEN_FILES, MAX_WAL, MIN_BLOB, FILE_SIZE, REWRITE_RATE);
+    }
+
+    /** @throws ConfigException when the settings do not fit each other */
+    public static RocksSettings of(Settings settings) {
+        RocksSettings all = new RocksSettings(
+                settings.get(MEMORY),
+                settings.get(WRITE_BUFFERS),
+                settings.get(MAX_OPEN_FILES),
+                settings.get(MAX_WAL),
+                settings.get(MIN_BLOB),
+                settings.get(FILE_SIZE),
+                settings.get(REWRITE_RATE));
+        if (all.writeBuffers >= all.memory) {
+            throw new ConfigException(WRITE_BUFFERS.name() + " (" + all.writeBuffers + " bytes) must be less than "
+                    + MEMORY.name() + " (" + all.memory + " bytes)");
+        }
+        return all;
+    }
+}

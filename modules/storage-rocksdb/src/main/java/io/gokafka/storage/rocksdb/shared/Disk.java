@@ -1,0 +1,162 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** File operations that an interrupt does not cut short. New files and folders are for their owner alone. */
+final class Disk {
+    static final String TEMPORARY = ".tmp";
+
+    /** The JDK copies a heap buffer through a native buffer of the same size, and keeps that buffer for the thread. */
+    private static final int MAX_CALL_BYTES = 256 << 10;
+
+    private static final boolean POSIX =
+            FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+
+    /** An operation that may be repeated. */
+    interface Operation<T> {
+        T run() throws IOException;
+    }
+
+    private Disk() {}
+
+    /** Repeats an operation whose channel was closed by an interrupt of this thread. The interrupt is put back afterwards. */
+    static <T> T uninterruptibly(Operation<T> operation) throws IOException {
+        boolean interrupted = Thread.interrupted();
+        try {
+            while (true) {
+                try {
+                    return operation.run();
+                } catch (ClosedByInterruptException _) {
+                    interrupted |= Thread.interrupted();
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Opens a new or emptied file for writing. */
+    static FileChannel create(Path file) throws IOException {
+        Set<OpenOption> options =
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        return FileChannel.open(file, options, permissions("rw-------"));
+    }
+
+    static void createDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectory(directory, permissions("rwx------"));
+        }
+    }
+
+    private static FileAttribute<?>[] permissions(String text) {
+        return POSIX
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text))}
+                : new FileAttribute<?>[0];
+    }
+
+    /** Writes the remaining bytes; the buffer's position stays. */
+    static int write(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
+        int length = bytes.remaining();
+        for (int done = 0; done < length; ) {
+            int count = bytes.isDirect() ? length - done : Math.min(length - done, MAX_CALL_BYTES);
+            done += channel.write(bytes.slice(bytes.position() + done, count), position + done);
+        }
+        return length;
+    }
+
+    /** Fills the remaining bytes, or fewer at the end of the file; the buffer's position stays. Returns the number of bytes. */
+    static int read(FileChannel channel, ByteBuffer into, long position) throws IOException {
+        int done = 0;
+        while (done < into.remaining()) {
+            int count = channel.read(
+                    into.slice(into.position() + done, Math.min(into.remaining() - done, MAX_CALL_BYTES)),
+                    position + done);
+            if (count < 0) {
+                break;
+            }
+            done += count;
+        }
+        return done;
+    }
+
+    /** Replaces a file atomically. The new content is durable after {@link #syncDirectory}. */
+    static void replace(Path file, ByteBuffer content) throws IOException {
+        Path temporary = temporary(file);
+        var _ = uninterruptibly(() -> {
+            try (FileChannel channel = create(temporary)) {
+                write(channel, content, 0);
+                channel.force(true);
+                return true;
+            }
+        });
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    static Path temporary(Path file) {
+        return file.resolveSibling(file.getFileName() + TEMPORARY);
+    }
+
+    static void syncDirectory(Path directory) throws IOException {
+        var _ = uninterruptibly(() -> {
+            try (FileChannel channel = FileChannel.open(directory)) {
+                channel.force(true);
+                return true;
+            }
+        });
+    }
+
+    /** Nothing when the directory is missing. */
+    static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        } catch (NoSuchFileException _) {
+            return List.of();
+        } catch (UncheckedIOException e) {
+            throw new IOException("cannot list " + directory, e);
+        }
+    }
+
+    /** Deletes the files of a directory that has no directories. */
+    static void empty(Path directory) throws IOException {
+        for (Path file : list(directory)) {
+            Files.delete(file);
+        }
+    }
+
+    /** Bytes of a file; -1 when the file is missing. */
+    static long sizeOf(Path file) throws IOException {
+        try {
+            return Files.size(file);
+        } catch (NoSuchFileException _) {
+            return -1;
+        }
+    }
+
+    /** For a channel whose writes are synced, or do not matter. */
+    static void closeQuietly(Closeable channel) {
+        try {
+            channel.close();
+        } catch (IOException _) {
+            // The descriptor is released all the same.
+        }
+    }
+}

@@ -1,0 +1,276 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.LogId;
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Shortage;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.support.RollRule;
+import io.gokafka.api.storage.support.SimpleReplicaStore;
+import io.gokafka.storage.rocksdb.common.NativeCalls;
+import io.gokafka.storage.rocksdb.common.RocksSettings;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/** All parts of the storage, from one start to the next failure or close. Safe for use by several threads. */
+final class Engine implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Engine.class.getName());
+
+    /**
+     * How the storage runs.
+     *
+     * @param writesThrough see {@link SharedLog.Options}
+     * @param inBackground false for tests: checkpoints and indexing run on the callers' threads, and only {@link #reclaimer} frees space
+     */
+    record Options(
+            StorageDirectory directory,
+            RocksSettings settings,
+            Clock clock,
+            boolean writesThrough,
+            boolean inBackground,
+            ReadAhead.Advice advice) {
+        Executor executor(String name) {
+            return inBackground ? Worker.threads(name) : Runnable::run;
+        }
+
+        ReserveFile reserve() {
+            return ReserveFile.in(directory.path(), settings.fileSize());
+        }
+    }
+
+    private final Options options;
+    private final long salt;
+    private final Health health;
+    private final Logs logs;
+    private final SharedLog shared;
+    private final Places places;
+    private final Checkpoints checkpoints;
+    private final LogWriter writer;
+    private final Reclaimer reclaimer;
+    private final ReclaimSchedule schedule;
+    private final Map<Long, String> withLostFiles = new HashMap<>();
+
+    /** @param first the empty file of the start's checkpoint */
+    private Engine(
+            Options options,
+            Replay.Result replay,
+            Health health,
+            SharedFiles files,
+            OffsetIndex index,
+            AppendedFile first) {
+        this.options = options;
+        this.salt = replay.from().salt();
+        this.health = health;
+        this.logs = new Logs(replay);
+        AtomicReference<Checkpoint> latest = new AtomicReference<>(logs.checkpoint(salt, first.number(), files));
+        SharedLog.Options how = new SharedLog.Options(salt, options.settings().fileSize(), options.writesThrough());
+        this.shared = new SharedLog(files.folder(), first, how, health, file -> {
+            files.add(file);
+            latest.set(logs.checkpoint(salt, file, files));
+        });
+        this.places = new Places(
+                replay.chunks(), index, files, shared::write, new ReadAhead(files.folder(), options.advice()));
+        this.checkpoints = new Checkpoints(
+                options.directory().checkpoints(),
+                latest,
+                shared,
+                places,
+                health,
+                options.executor("storage-checkpoint"));
+        this.writer = new LogWriter(shared, logs, places.recent(), checkpoints);
+        FileRewriter rewriter =
+                new FileRewriter(places, logs, writer, salt, options.settings().rewriteRate());
+        this.reclaimer = new Reclaimer(
+                shared, rewriter, new RewritePolicy(options.settings().fileSize()), options.clock());
+        this.schedule = new ReclaimSchedule(reclaimer, places, writer, checkpoints, options.reserve(), health);
+    }
+
+    /**
+     * Replays the end of the shared log, makes that end durable, and goes on in a new file.
+     *
+     * @param onFailure is told once when a write or a sync has failed, and with it all logs
+     * @throws CorruptLogException when damage may have touched any log; nothing is changed then
+     */
+    static Engine open(Options options, Consumer<StorageException> onFailure) {
+        return NativeCalls.callApart(() -> {
+            try {
+                return openWithReserve(options, onFailure);
+            } catch (IOException e) {
+                throw new StorageException(
+                        "cannot open the shared log in " + options.directory().path() + ": " + e.getMessage(), e);
+            }
+        });
+    }
+
+    private static Engine openWithReserve(Options options, Consumer<StorageException> onFailure) throws IOException {
+        try {
+            if (Files.getFileStore(options.directory().path()).getUsableSpace()
+                    < options.reserve().size()) {
+                var _ = options.reserve().release();
+            }
+            return recover(options, new Health(onFailure));
+        } catch (IOException | StorageException e) {
+            if (Shortage.of(e).equals(Optional.of(Shortage.SPACE))
+                    && options.reserve().release()) {
+                return recover(options, new Health(onFailure));
+            }
+            throw e;
+        }
+    }
+
+    private static Engine recover(Options options, Health health) throws IOException {
+        StorageDirectory directory = options.directory();
+        LogFolder folder = directory.folder();
+        Checkpoint stored = directory
+                .read((_, how) -> LOG.log(Level.WARNING, "{0}; the other copy is used", how))
+                .orElse(null);
+        Checkpoint checkpoint = stored == null ? directory.create() : stored;
+        Replay.Result replay = Replay.run(folder, checkpoint);
+        Disk.createDirectory(folder.path());
+        TailRepair.run(folder, replay);
+        Disk.createDirectory(directory.index());
+
+        AppendedFile first = AppendedFile.create(folder, replay.nextFile());
+        Engine engine = null;
+        try {
+            folder.sync();
+            SharedFiles files = new SharedFiles(folder, options.settings(), checkpoint);
+            OffsetIndex.Options how =
+                    new OffsetIndex.Options(directory.index(), options.settings(), checkpoint.salt(), true);
+            OffsetIndex index =
+                    OffsetIndex.open(how, files, health, options.executor("storage-index"), checkpoint.file());
+            engine = new Engine(options, replay, health, files, index, first);
+            engine.start(replay);
+            return engine;
+        } catch (IOException | RuntimeException | Error e) {
+            first.close();
+            if (engine != null) {
+                engine.abandon();
+            }
+            throw e;
+        }
+    }
+
+    private void start(Replay.Result replay) throws IOException {
+        LogFolder folder = options.directory().folder();
+        options.directory().checkpoints().write(logs.checkpoint(salt, replay.nextFile(), places.files()));
+        Checkpoints.index(places, replay.from().file(), replay.nextFile());
+        for (int file : folder.frameLists()) {
+            if (file != replay.nextFile()) {
+                Files.delete(folder.frameList(file));
+            }
+        }
+        places.index().start();
+        withLostFiles.putAll(LostFiles.find(places, replay.logs()));
+        if (options.inBackground()) {
+            schedule.start();
+        }
+    }
+
+    Health health() {
+        return health;
+    }
+
+    Set<LogId> list() {
+        return logs.ids();
+    }
+
+    /** For tests. */
+    Reclaimer reclaimer() {
+        return reclaimer;
+    }
+
+    /** For a log that no other thread opens or deletes. */
+    ReplicaStore open(LogId id, LogConfig config, Runnable onClose) {
+        health.check();
+        if (logs.find(id).isEmpty()) {
+            writer.sync(writer.create(id));
+        }
+        StoredLog stored = logs.find(id).orElseThrow();
+        checkUndamaged(stored.image(), withLostFiles);
+        OpenLog log = new OpenLog(stored, writer, health);
+        LogReader reader = new LogReader(log::image, places);
+        PartitionLog entries = new SharedPartitionLog(
+                log,
+                reader,
+                new RollRule(config, options.clock()),
+                places.files().folder());
+        return new SimpleReplicaStore(
+                entries, new SharedVoteStore(log), new SharedSnapshotStore(log, reader, salt), log::close, onClose);
+    }
+
+    /** @param withLostFiles what {@link LostFiles} has found */
+    static void checkUndamaged(LogImage log, Map<Long, String> withLostFiles) {
+        log.damage()
+                .or(() -> Optional.ofNullable(withLostFiles.get(log.number())))
+                .ifPresent(how -> {
+                    throw new CorruptLogException("log " + log.id() + " is damaged: " + how);
+                });
+    }
+
+    /** For a log that is closed. */
+    void delete(LogId id) {
+        health.check();
+        logs.find(id).ifPresent(log -> writer.sync(writer.delete(log.image())));
+    }
+
+    /** Syncs, and writes a checkpoint, so that the next start replays nothing. Further calls do nothing. */
+    @Override
+    public void close() {
+        var _ = NativeCalls.callApart(() -> {
+            schedule.close();
+            try {
+                if (health.isWorking()) {
+                    shared.sync();
+                    checkpointLastFile();
+                }
+                return true;
+            } finally {
+                abandon();
+            }
+        });
+    }
+
+    private void checkpointLastFile() {
+        try {
+            shared.roll();
+            var _ = checkpoints.finish();
+            health.check();
+            health.close();
+            long end = shared.betweenFrames(shared::end);
+            if (end == Place.startOf(checkpoints.doneBelow())) {
+                options.directory()
+                        .checkpoints()
+                        .write(logs.checkpoint(salt, Place.file(end), places.files())
+                                .ofStop());
+            }
+        } catch (IOException | StorageException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "all logs are synced, but the next start may have to replay them: {0}",
+                    e.getMessage());
+        }
+    }
+
+    /** Releases everything, and leaves the shared log as a crash would. */
+    void abandon() {
+        health.close();
+        schedule.close();
+        var _ = checkpoints.finish();
+        places.readAhead().close();
+        shared.close();
+        places.index().close();
+        places.files().close();
+    }
+}

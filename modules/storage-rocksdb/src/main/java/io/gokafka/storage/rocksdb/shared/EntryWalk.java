@@ -1,0 +1,177 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.storage.EntryPosition;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.function.Predicate;
+
+/**
+ * Walks over the entries of one {@link LogLayout}. Each move throws {@link MissingEntryException} when the index lacks the entry.
+ *
+ * <p>For one thread.
+ */
+final class EntryWalk {
+    /** One look-up in RocksDB brings so many chunks once the walk has left its first chunk. */
+    private static final int CHUNKS_AHEAD = 32;
+
+    private final Places places;
+    private final long log;
+    private final LogLayout layout;
+    private final Deque<Chunk> ahead = new ArrayDeque<>(0);
+    private boolean usedDatabase;
+    private int segment;
+    private Chunk chunk;
+    private int row;
+    private Chunk.Mark before;
+    private Chunk.Mark after;
+
+    /** Stands at the first entry of a segment that takes a measure beyond a value. The segment must have such an entry. */
+    EntryWalk(Places places, LogImage log, int segment, Chunk.Measure measure, long value) {
+        this.places = places;
+        this.log = log.number();
+        this.layout = log.layout();
+        this.segment = segment;
+        enter(find(measure, value, 1));
+        while (after.of(measure) <= value) {
+            step();
+        }
+    }
+
+    /** Stands at an entry that the log has, or at the hole with that entry. */
+    static EntryWalk atIndex(Places places, LogImage log, long index) {
+        return new EntryWalk(
+                places, log, log.layout().first(segment -> segment.nextIndex() > index), Chunk.Measure.INDEX, index);
+    }
+
+    /** Stands at the entry with an offset that the log has. */
+    static EntryWalk atOffset(Places places, LogImage log, long offset) {
+        return new EntryWalk(
+                places,
+                log,
+                log.layout().first(segment -> segment.nextOffset() > offset),
+                Chunk.Measure.OFFSET,
+                offset);
+    }
+
+    /** Moves to the next entry; false at the log's end. */
+    boolean next() {
+        long index = after.index();
+        if (index > layout.lastIndex()) {
+            return false;
+        }
+        if (isLastOfSegment()) {
+            segment++;
+            ahead.clear();
+            enter(find(Chunk.Measure.INDEX, index, CHUNKS_AHEAD));
+        } else if (row + 1 == chunk.count()) {
+            Chunk known = ahead.poll();
+            enter(
+                    known != null && known.start().index() == index
+                            ? known
+                            : find(Chunk.Measure.INDEX, index, CHUNKS_AHEAD));
+        } else {
+            step();
+        }
+        return true;
+    }
+
+    private Chunk find(Chunk.Measure measure, long value, int max) {
+        long number = segment().number();
+        Chunk recent = places.recent().find(number, measure, value).orElse(null);
+        if (recent != null) {
+            return recent;
+        }
+        usedDatabase = true;
+        ahead.clear();
+        ahead.addAll(places.index().read(database -> database.chunks(log, number, measure, value, max)));
+        Chunk found = ahead.poll();
+        if (found == null || !found.crosses(measure, value)) {
+            throw new MissingEntryException(
+                    "no file has the entry at " + measure.name().toLowerCase(Locale.ROOT) + " " + value);
+        }
+        return found;
+    }
+
+    private void enter(Chunk next) {
+        chunk = next;
+        row = 0;
+        before = next.start();
+        after = next.after(before, 0);
+    }
+
+    private void step() {
+        before = after;
+        after = chunk.after(before, ++row);
+    }
+
+    /** Whether the walk has met entries that are too old for memory. */
+    boolean usedDatabase() {
+        return usedDatabase;
+    }
+
+    Segment segment() {
+        return layout.segment(segment);
+    }
+
+    boolean isLastOfSegment() {
+        return after.index() >= segment().nextIndex();
+    }
+
+    Chunk.Mark before() {
+        return before;
+    }
+
+    Chunk.Mark after() {
+        return after;
+    }
+
+    boolean takesOffsets() {
+        return after.offset() > before.offset();
+    }
+
+    long maxTimestamp() {
+        return chunk.maxTimestamp(row);
+    }
+
+    int size() {
+        return chunk.size(row);
+    }
+
+    /** Where the entry's batch begins. */
+    long place() {
+        return Place.of(chunk.file(), chunk.position(row));
+    }
+
+    EntryPosition entry() {
+        int entries = (int) (after.index() - before.index());
+        return new EntryPosition(
+                before.index(),
+                layout.terms().termAt(before.index()),
+                before.offset(),
+                after.offset(),
+                maxTimestamp(),
+                size(),
+                entries);
+    }
+
+    /**
+     * Collects this entry and the following entries. The walk then stands at the first entry that was left out, or at the log's last entry.
+     *
+     * @param maxBytes the first entry is taken whatever its size
+     */
+    Extents collect(Predicate<EntryWalk> wanted, int maxBytes) {
+        Extents extents = new Extents();
+        try {
+            while (wanted.test(this) && (extents.count() == 0 || (long) extents.size() + size() <= maxBytes)) {
+                extents.add(chunk.file(), chunk.position(row), size());
+                if (!next()) {
+                    break;
+                }
+            }
+        } catch (MissingEntryException _) {
+            // The entries so far are served. The next read begins with the missing entry, and reports that entry.
+        }
+        return extents;
+    }
+}

@@ -1,0 +1,135 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.StorageException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.WritableByteChannel;
+
+/**
+ * Batches that are still in their files, which stay until the slice is closed. Large extents go from the file to the socket. Small extents are gathered,
+ * because a system call and a packet for each would cost more than the copy.
+ */
+final class ExtentSlice implements LogSlice {
+    private static final int MIN_TRANSFER_BYTES = 8 << 10;
+    private static final int GATHER_BYTES = 64 << 10;
+
+    /** Copying so many bytes in vain is cheaper than another system call. */
+    private static final int MAX_GAP = 2 << 10;
+
+    private final SharedFiles files;
+    private final Extents extents;
+    private final int[] pinned;
+    private boolean closed;
+
+    /** @throws MissingEntryException when a file is gone */
+    ExtentSlice(SharedFiles files, Extents extents) {
+        this.files = files;
+        this.extents = extents;
+        this.pinned = extents.files();
+        files.pin(pinned);
+    }
+
+    @Override
+    public int size() {
+        return extents.size();
+    }
+
+    @Override
+    public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
+        checkOpen();
+        boolean takesFiles = target instanceof SelectableChannel || target instanceof FileChannel;
+        int from = (int) Math.min(position, size());
+        int to = from + (int) Math.min(count, size() - from);
+        ByteBuffer gathered = null;
+        int at = from;
+        while (at < to) {
+            int extent = extents.at(at);
+            int wanted;
+            long sent;
+            if (takesFiles && isLarge(extent)) {
+                wanted = Math.min(to, extents.start(extent + 1)) - at;
+                sent = files.transfer(extents.file(extent), positionOf(extent, at), wanted, target);
+            } else {
+                gathered = gathered == null ? ByteBuffer.allocate(Math.min(to - at, GATHER_BYTES)) : gathered;
+                wanted = Math.min(to - at, GATHER_BYTES);
+                wanted = takesFiles ? beforeLarge(extent, at + wanted) - at : wanted;
+                read(at, gathered.slice(0, wanted));
+                sent = target.write(gathered.slice(0, wanted));
+            }
+            at += (int) sent;
+            if (sent < wanted) {
+                break;
+            }
+        }
+        return at - from;
+    }
+
+    private boolean isLarge(int extent) {
+        return extents.size(extent) >= MIN_TRANSFER_BYTES;
+    }
+
+    /** Where the next large extent begins, or the limit. */
+    private int beforeLarge(int first, int limit) {
+        int extent = first;
+        while (extents.start(extent) < limit && !isLarge(extent)) {
+            extent++;
+        }
+        return Math.min(limit, extents.start(extent));
+    }
+
+    private long positionOf(int extent, int offset) {
+        return extents.position(extent) + offset - extents.start(extent);
+    }
+
+    @Override
+    public ByteBuffer toBuffer() {
+        checkOpen();
+        ByteBuffer bytes = ByteBuffer.allocate(size());
+        read(0, bytes);
+        return bytes;
+    }
+
+    /** Fills a buffer from 0 to its limit. Extents that lie close together take one read. */
+    private void read(int from, ByteBuffer into) {
+        int to = from + into.limit();
+        ByteBuffer span = null;
+        for (int at = from; at < to; ) {
+            int first = extents.at(at);
+            int last = isLarge(first)
+                    ? first
+                    : Math.min(extents.lastNear(first, MAX_GAP, GATHER_BYTES), extents.at(to - 1));
+            long start = positionOf(first, at);
+            if (last == first) {
+                int count = Math.min(to, extents.start(first + 1)) - at;
+                files.read(extents.file(first), start, into.slice(at - from, count));
+                at += count;
+                continue;
+            }
+            int length = (int) (extents.endPosition(last) - start);
+            span = span == null || span.capacity() < length ? ByteBuffer.allocate(length) : span;
+            files.read(extents.file(first), start, span.slice(0, length));
+            for (int extent = first; extent <= last; extent++) {
+                int count = Math.min(to, extents.start(extent + 1)) - at;
+                into.put(at - from, span, (int) (positionOf(extent, at) - start), count);
+                at += count;
+            }
+        }
+    }
+
+    private void checkOpen() {
+        if (closed) {
+            throw new StorageException("the slice is closed");
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!closed) {
+            closed = true;
+            files.unpin(pinned);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import java.util.Arrays;
+
+/** Runs of bytes in shared files that make one sequence of bytes. Filled and then read by one thread at a time. */
+final class Extents {
+    private int[] files = new int[4];
+    private int[] positions = new int[4];
+
+    /** Where each extent ends in the sequence. */
+    private int[] ends = new int[4];
+
+    private int count;
+
+    static Extents of(Chunk chunk) {
+        Extents extents = new Extents();
+        for (int row = 0; row < chunk.count(); row++) {
+            extents.add(chunk.file(), chunk.position(row), chunk.size(row));
+        }
+        return extents;
+    }
+
+    void add(int file, int position, int size) {
+        int end = Math.addExact(size(), size);
+        if (count == 0 || files[count - 1] != file || endPosition(count - 1) != position) {
+            if (count == files.length) {
+                files = Arrays.copyOf(files, 2 * count);
+                positions = Arrays.copyOf(positions, 2 * count);
+                ends = Arrays.copyOf(ends, 2 * count);
+            }
+            files[count] = file;
+            positions[count++] = position;
+        }
+        ends[count - 1] = end;
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** Bytes of the whole sequence. */
+    int size() {
+        return start(count);
+    }
+
+    /** Where an extent begins in the sequence. */
+    int start(int extent) {
+        return extent == 0 ? 0 : ends[extent - 1];
+    }
+
+    int size(int extent) {
+        return ends[extent] - start(extent);
+    }
+
+    int file(int extent) {
+        return files[extent];
+    }
+
+    long position(int extent) {
+        return positions[extent];
+    }
+
+    long endPosition(int extent) {
+        return position(extent) + size(extent);
+    }
+
+    /** The extent with a byte of the sequence. */
+    int at(int offset) {
+        return Bisection.first(count, extent -> ends[extent] > offset);
+    }
+
+    /** The last extent that one read of up to {@code maxSpan} bytes can take with a first extent, skipping at most {@code maxGap} bytes at a time. */
+    int lastNear(int first, int maxGap, int maxSpan) {
+        int last = first;
+        while (last + 1 < count && files[last + 1] == files[first]) {
+            long gap = position(last + 1) - endPosition(last);
+            if (gap < 0 || gap > maxGap || endPosition(last + 1) - position(first) > maxSpan) {
+                break;
+            }
+            last++;
+        }
+        return last;
+    }
+
+    /** The files, without immediate repetitions. */
+    int[] files() {
+        int[] found = new int[count];
+        int distinct = 0;
+        for (int extent = 0; extent < count; extent++) {
+            if (extent == 0 || files[extent] != files[extent - 1]) {
+                found[distinct++] = files[extent];
+            }
+        }
+        return Arrays.copyOf(found, distinct);
+    }
+
+    /** The latest {@link Place} of an appended file that is among the bytes. */
+    long lastPlace() {
+        long last = 0;
+        for (int extent = 0; extent < count; extent++) {
+            last = Math.max(last, Place.of(files[extent], endPosition(extent)));
+        }
+        return last;
+    }
+}

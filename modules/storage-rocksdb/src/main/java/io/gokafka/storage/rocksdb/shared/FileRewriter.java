@@ -1,0 +1,128 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.support.RollRule;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Copies what is live out of some files, at a limited rate. Entries go to a {@link MovedFile}, each log's entries together. So entries that outlive their
+ * neighbours are copied once, and are then read in sequence. Snapshots are appended to the shared log again.
+ *
+ * <p>For one thread.
+ */
+record FileRewriter(Places places, Logs logs, LogWriter writer, long salt, long bytesPerSecond) {
+    private static final System.Logger LOG = System.getLogger(FileRewriter.class.getName());
+
+    private record LiveChunk(int file, ChunkSummary summary) {}
+
+    /** Returns the files of which everything live has another copy. A file with damaged live bytes is not among them. */
+    Set<Integer> copy(List<Integer> files, Liveness liveness, MovedFile target)
+            throws IOException, InterruptedException {
+        Set<Integer> emptied = new HashSet<>(files);
+        long began = System.nanoTime();
+        long bytes = 0;
+        for (LiveChunk chunk : liveChunks(files, liveness)) {
+            if (emptied.contains(chunk.file())) {
+                try {
+                    copy(chunk, target);
+                } catch (CorruptLogException | MissingEntryException e) {
+                    keep(chunk.file(), emptied, e);
+                }
+                bytes += chunk.summary().storedBytes();
+                pause(began + (long) (bytes * 1e9 / bytesPerSecond) - System.nanoTime());
+            }
+        }
+        target.sync();
+        logs.all().forEach(log -> moveSnapshot(log, emptied));
+        return emptied;
+    }
+
+    /** Sleeps for no less than a millisecond, because small chunks are many. */
+    private static void pause(long nanos) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        TimeUnit.MILLISECONDS.sleep(TimeUnit.NANOSECONDS.toMillis(nanos));
+    }
+
+    private List<LiveChunk> liveChunks(List<Integer> files, Liveness liveness) {
+        List<LiveChunk> live = new ArrayList<>();
+        for (int file : files) {
+            places.index().read(database -> database.summary(file)).orElse(List.of()).stream()
+                    .filter(liveness::isLive)
+                    .forEach(summary -> live.add(new LiveChunk(file, summary)));
+        }
+        live.sort(Comparator.comparing(
+                LiveChunk::summary,
+                Comparator.comparingLong(ChunkSummary::log).thenComparingLong(ChunkSummary::firstIndex)));
+        return live;
+    }
+
+    private void copy(LiveChunk live, MovedFile target) throws IOException {
+        ChunkSummary summary = live.summary();
+        Chunk chunk = places
+                .index()
+                .read(database ->
+                        database.chunks(summary.log(), summary.segment(), Chunk.Measure.INDEX, summary.firstIndex(), 1))
+                .stream()
+                .filter(found -> found.start().index() == summary.firstIndex()
+                        && found.end().index() == summary.nextIndex())
+                .findAny()
+                .orElseThrow(() -> new MissingEntryException("the index lacks " + summary));
+        if (chunk.file() != live.file() && places.files().has(chunk.file())) {
+            return; // an earlier rewrite has copied the chunk, and did not get to delete this file
+        }
+        try (LogSlice slice = places.slice(Extents.of(chunk))) {
+            List<RecordBatch> batches =
+                    Batches.verified(slice.toBuffer(), chunk.start().offset(), "a log");
+            target.add(new Run(
+                    chunk.log(),
+                    chunk.segment(),
+                    chunk.start().index(),
+                    chunk.start().time(),
+                    RollRule.NOT_YET,
+                    batches));
+        }
+    }
+
+    private void moveSnapshot(StoredLog log, Set<Integer> emptied) {
+        if (log.image()
+                .snapshot()
+                .filter(frame -> emptied.contains(frame.file()))
+                .isEmpty()) {
+            return;
+        }
+        var _ = log.exclusively(() -> {
+            int file = log.image().snapshot().orElseThrow().file();
+            try {
+                ByteBuffer body =
+                        new LogReader(log::image, places).snapshot(salt).orElseThrow();
+                byte[] encoded = new byte[body.remaining()];
+                body.get(encoded);
+                return writer.snapshot(log, encoded);
+            } catch (CorruptLogException e) {
+                keep(file, emptied, e);
+                return 0L;
+            }
+        });
+    }
+
+    private void keep(int file, Set<Integer> emptied, RuntimeException damage) {
+        emptied.remove(file);
+        LOG.log(
+                Level.WARNING,
+                "{0} stays until its damaged records are repaired or deleted: {1}",
+                places.files().folder().file(file),
+                damage.getMessage());
+    }
+}

@@ -1,0 +1,142 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.storage.rocksdb.common.Faults;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a file from its start, frame by frame, and goes on after bytes that are no frame. For one thread. */
+final class FrameScanner implements AutoCloseable {
+    private static final int WINDOW_BYTES = 256 << 10;
+    private static final int PAGE = 4096;
+
+    /** What comes next in a file. */
+    sealed interface Item {}
+
+    /** A frame with right checksums. The body is valid until the next item is read. */
+    record Whole(long place, FrameHeader header, ByteBuffer body) implements Item {}
+
+    /**
+     * Bytes that are no whole frame.
+     *
+     * @param to the next frame, or the start of the next file when no frame follows
+     * @param header present when the bytes are one frame, of which only the body is wrong
+     */
+    record Gap(long from, long to, Optional<FrameHeader> header) implements Item {}
+
+    private final int file;
+    private final long salt;
+    private final @Nullable FileChannel channel;
+    private final long length;
+    private ByteBuffer window = ByteBuffer.allocate(0);
+    private long windowStart;
+    private long position;
+    private boolean hasEnded;
+    private long lastUnreadable = -1;
+
+    /** A missing file is one gap. */
+    FrameScanner(LogFolder folder, long from, long salt) throws IOException {
+        this.file = Place.file(from);
+        this.position = Place.position(from);
+        this.salt = salt;
+        this.length = Disk.sizeOf(folder.file(file));
+        this.channel = length < 0 ? null : FileChannel.open(folder.file(file));
+    }
+
+    /** Empty after the frame {@link FrameType#END}, and after the gap that reaches the end of the file. */
+    Optional<Item> next() throws IOException {
+        if (hasEnded) {
+            return Optional.empty();
+        }
+        long from = position;
+        FrameHeader header = headerAt(from)
+                .filter(found -> from + found.frameSize() <= length)
+                .orElse(null);
+        if (header == null) {
+            return Optional.of(skipToNextHeader());
+        }
+        position += header.frameSize();
+        ByteBuffer body = bytes(from + FrameHeader.SIZE, header.length());
+        if (Checksums.of(body) != header.checksum()) {
+            return Optional.of(new Gap(Place.of(file, from), Place.of(file, position), Optional.of(header)));
+        }
+        hasEnded = header.type() == FrameType.END;
+        return Optional.of(new Whole(Place.of(file, from), header, body));
+    }
+
+    /** Whether the disk could not read a page from a place on. Such a page was taken for zeros. */
+    boolean metUnreadable(long from) {
+        return lastUnreadable >= Place.position(from);
+    }
+
+    private Gap skipToNextHeader() throws IOException {
+        long from = Place.of(file, position);
+        for (position++; position + FrameHeader.SIZE <= length; position++) {
+            if (headerAt(position).isPresent()) {
+                return new Gap(from, Place.of(file, position), Optional.empty());
+            }
+        }
+        hasEnded = true;
+        return new Gap(from, Place.startOf(file + 1), Optional.empty());
+    }
+
+    private Optional<FrameHeader> headerAt(long at) throws IOException {
+        if (at + FrameHeader.SIZE > length) {
+            return Optional.empty();
+        }
+        int within = load(at, FrameHeader.SIZE);
+        return FrameHeader.decode(window, within, salt, Place.of(file, at));
+    }
+
+    private ByteBuffer bytes(long at, int count) throws IOException {
+        int within = load(at, count);
+        return window.slice(within, count);
+    }
+
+    /** Brings bytes into the window, and returns where they are in the window. */
+    private int load(long at, int count) throws IOException {
+        if (at < windowStart || at + count > windowStart + window.limit()) {
+            int size = (int) Math.min(length - at, Math.max(count, WINDOW_BYTES));
+            window = (size > window.capacity() ? ByteBuffer.allocate(size) : window)
+                    .clear()
+                    .limit(size);
+            windowStart = at;
+            if (!read(window, at)) {
+                readPageByPage();
+            }
+        }
+        return (int) (at - windowStart);
+    }
+
+    private void readPageByPage() throws IOException {
+        for (int at = 0; at < window.limit(); ) {
+            int count = (int) Math.min(window.limit() - at, PAGE - (windowStart + at) % PAGE);
+            if (!read(window.slice(at, count), windowStart + at)) {
+                window.put(at, new byte[count]);
+                lastUnreadable = windowStart + at + count - 1;
+            }
+            at += count;
+        }
+    }
+
+    private boolean read(ByteBuffer into, long at) throws IOException {
+        try {
+            return Disk.read(Objects.requireNonNull(channel), into, at) == into.remaining();
+        } catch (IOException e) {
+            if (Faults.isUnreadable(e)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        if (channel != null) {
+            Disk.closeQuietly(channel);
+        }
+    }
+}

@@ -1,0 +1,257 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.storage.rocksdb.common.Cursor;
+import io.gokafka.storage.rocksdb.common.Faults;
+import io.gokafka.storage.rocksdb.common.Leases;
+import io.gokafka.storage.rocksdb.common.NativeLibrary;
+import io.gokafka.storage.rocksdb.common.RecordFile;
+import io.gokafka.storage.rocksdb.common.RocksSettings;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/**
+ * The index as a RocksDB database with the {@link IndexKeys}. Each method throws {@link CorruptLogException} when the database is damaged, and
+ * {@link StorageException} when the database is closed or has failed otherwise.
+ *
+ * <p>Safe for use by several threads.
+ */
+final class IndexDatabase implements AutoCloseable {
+    private interface Use<T> {
+        T run() throws RocksDBException;
+    }
+
+    private interface Changes {
+        void into(WriteBatch batch) throws RocksDBException;
+    }
+
+    private final Path directory;
+    private final IndexOptions options;
+    private final RocksDB rocks;
+    private final Leases leases = new Leases();
+
+    private IndexDatabase(Path directory, IndexOptions options, RocksDB rocks) {
+        this.directory = directory;
+        this.options = options;
+        this.rocks = rocks;
+    }
+
+    /** Opens the database in an existing directory, or creates the database there. */
+    static IndexDatabase open(Path directory, RocksSettings settings, boolean mergesTables) throws IOException {
+        checkManifests(directory);
+        NativeLibrary.load();
+        IndexOptions options = new IndexOptions(settings);
+        try {
+            options.database().setDisableAutoCompactions(!mergesTables);
+            return new IndexDatabase(directory, options, RocksDB.open(options.database(), directory.toString()));
+        } catch (RocksDBException e) {
+            options.close();
+            StorageException failure = Faults.ofOpening("cannot open the index in " + directory, e);
+            throw failure.getCause() instanceof IOException
+                    ? failure
+                    : new CorruptLogException(String.valueOf(failure.getMessage()), e);
+        }
+    }
+
+    /** RocksDB never returns from a record whose type a flipped bit has made that of a recycled file. */
+    private static void checkManifests(Path directory) throws IOException {
+        for (Path file : Disk.list(directory)) {
+            if (file.getFileName().toString().startsWith("MANIFEST-")) {
+                try {
+                    RecordFile.read(
+                            file,
+                            (_, position) -> {
+                                throw new CorruptLogException(file + " is damaged at byte " + position);
+                            },
+                            (_, _, _) -> {});
+                } catch (IOException e) {
+                    throw Faults.ofReading("cannot read " + file, e);
+                }
+            }
+        }
+    }
+
+    /** Whether this is the index of the storage with a salt. A new database becomes that storage's index. */
+    boolean claim(long salt) {
+        byte[] known = use(() -> Optional.ofNullable(rocks.get(IndexKeys.SALT))).orElse(null);
+        if (known == null) {
+            write(batch -> batch.put(IndexKeys.SALT, bytesOf(salt)));
+        }
+        return known == null || Arrays.equals(known, bytesOf(salt));
+    }
+
+    /** The indexed files, with their lengths. */
+    NavigableMap<Integer, Long> files() {
+        return walk(cursor -> {
+            NavigableMap<Integer, Long> files = new TreeMap<>();
+            for (cursor.seek(IndexKeys.FIRST_LENGTH); isAtKeyLike(cursor, IndexKeys.FIRST_LENGTH); cursor.next()) {
+                files.put((int) IndexKeys.value(cursor.key()), longOf(cursor.value()));
+            }
+            return files;
+        });
+    }
+
+    /** The chunks of an indexed file; empty when the file is not indexed. */
+    Optional<List<ChunkSummary>> summary(int file) {
+        return use(() -> Optional.ofNullable(rocks.get(options.uncached(), IndexKeys.summary(file))))
+                .map(bytes -> Decoder.whole(
+                        ByteBuffer.wrap(bytes), "the summary of a file", in -> Decoder.list(in, ChunkSummary::decode)));
+    }
+
+    /** The segments of which there are chunks, in the order of their keys. */
+    List<IndexKeys.SegmentKey> segments() {
+        return walk(cursor -> {
+            List<IndexKeys.SegmentKey> segments = new ArrayList<>();
+            for (cursor.seek(IndexKeys.SegmentKey.FIRST.start());
+                    cursor.isThere();
+                    cursor.seek(segments.getLast().end())) {
+                segments.add(IndexKeys.SegmentKey.of(cursor.key()));
+            }
+            return segments;
+        });
+    }
+
+    /** A segment's first chunk that ends beyond a value, and up to {@code max - 1} later chunks. */
+    List<Chunk> chunks(long log, long segment, Chunk.Measure measure, long value, int max) {
+        return walk(cursor -> {
+            byte[] key = IndexKeys.of(log, segment, measure, value + 1);
+            cursor.seek(key);
+            if (measure != Chunk.Measure.INDEX) {
+                if (!isAtKeyLike(cursor, key)) {
+                    return List.of();
+                }
+                key = IndexKeys.of(log, segment, Chunk.Measure.INDEX, longOf(cursor.value()));
+                cursor.seek(key);
+            }
+            List<Chunk> chunks = new ArrayList<>();
+            while (isAtKeyLike(cursor, key)
+                    && chunks.add(Chunk.decode(log, segment, cursor.value()))
+                    && chunks.size() < max) {
+                cursor.next();
+            }
+            return chunks;
+        });
+    }
+
+    /** Adds and removes files, atomically. The chunks of an added file replace their other copies. */
+    void change(List<IndexedFile> added, Collection<Integer> removed) {
+        write(batch -> {
+            for (IndexedFile file : added) {
+                put(batch, file);
+            }
+            for (int file : removed) {
+                batch.delete(IndexKeys.length(file));
+                batch.delete(IndexKeys.summary(file));
+            }
+        });
+    }
+
+    private static void put(WriteBatch batch, IndexedFile file) throws RocksDBException {
+        for (Chunk chunk : file.chunks()) {
+            for (Chunk.Measure measure : Chunk.Measure.values()) {
+                if (chunk.end().of(measure) > chunk.start().of(measure)) {
+                    batch.put(
+                            IndexKeys.of(
+                                    chunk.log(),
+                                    chunk.segment(),
+                                    measure,
+                                    chunk.end().of(measure)),
+                            measure == Chunk.Measure.INDEX
+                                    ? chunk.encode()
+                                    : bytesOf(chunk.end().index()));
+                }
+            }
+        }
+        List<ChunkSummary> summary =
+                file.chunks().stream().map(ChunkSummary::of).toList();
+        batch.put(IndexKeys.summary(file.file()), Encoder.bytesOf(out -> out.putAll(summary, ChunkSummary::encode)));
+        batch.put(IndexKeys.length(file.file()), bytesOf(file.length()));
+    }
+
+    void deleteSegments(List<IndexKeys.SegmentKey> segments) {
+        write(batch -> {
+            for (IndexKeys.SegmentKey segment : segments) {
+                batch.deleteRange(segment.start(), segment.end());
+            }
+        });
+    }
+
+    /** Makes all changes durable. */
+    void flush() {
+        var _ = use(() -> {
+            rocks.flush(options.flush());
+            return true;
+        });
+    }
+
+    /** Reads all tables, and compares their checksums. */
+    void verify() {
+        var _ = use(() -> {
+            rocks.verifyChecksum();
+            return true;
+        });
+    }
+
+    private void write(Changes changes) {
+        var _ = use(() -> {
+            try (WriteBatch batch = new WriteBatch()) {
+                changes.into(batch);
+                rocks.write(options.write(), batch);
+                return true;
+            }
+        });
+    }
+
+    private <T> T walk(Function<Cursor, T> walk) {
+        return use(() -> {
+            try (Cursor cursor = new Cursor(rocks.newIterator(), () -> {})) {
+                return walk.apply(cursor);
+            }
+        });
+    }
+
+    private <T> T use(Use<T> use) {
+        leases.acquire();
+        try {
+            return use.run();
+        } catch (RocksDBException e) {
+            throw Faults.of("cannot use the index in " + directory, e);
+        } finally {
+            leases.release();
+        }
+    }
+
+    private static boolean isAtKeyLike(Cursor cursor, byte[] key) {
+        return cursor.isThere() && IndexKeys.areAlike(cursor.key(), key);
+    }
+
+    private static byte[] bytesOf(long value) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+    }
+
+    private static long longOf(byte[] bytes) {
+        return Decoder.whole(ByteBuffer.wrap(bytes), "a number in the index", ByteBuffer::getLong);
+    }
+
+    /** Waits for running calls. RocksDB flushes what it can. */
+    @Override
+    public void close() {
+        if (leases.close()) {
+            rocks.close();
+            options.close();
+        }
+    }
+}

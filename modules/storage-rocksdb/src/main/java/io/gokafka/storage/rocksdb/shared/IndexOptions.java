@@ -1,0 +1,78 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.storage.rocksdb.common.RocksSettings;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.CompressionType;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksObject;
+import org.rocksdb.WriteBufferManager;
+import org.rocksdb.WriteOptions;
+
+/** How RocksDB keeps the index, and the native objects of those options. Lives longer than the database. */
+final class IndexOptions implements AutoCloseable {
+    private static final long MIB = 1L << 20;
+    private static final int TABLE_BLOCK = 8 << 10;
+
+    private final Deque<RocksObject> objects = new ArrayDeque<>();
+    private final Options database = own(new Options());
+
+    /** A file that a crash has taken out of the index is indexed again, so the index needs no write-ahead log. */
+    private final WriteOptions write = own(new WriteOptions().setDisableWAL(true));
+
+    private final ReadOptions uncached = own(new ReadOptions().setFillCache(false));
+    private final FlushOptions flush = own(new FlushOptions().setWaitForFlush(true));
+
+    IndexOptions(RocksSettings settings) {
+        LRUCache cache = own(new LRUCache(settings.memory()));
+        database.setCreateIfMissing(true).setParanoidChecks(true).setMaxBgErrorResumeCount(0);
+        // Else the memory for the tables' own indexes would grow with the data.
+        database.setTableFormatConfig(new BlockBasedTableConfig()
+                .setBlockCache(cache)
+                .setBlockSize(TABLE_BLOCK)
+                .setCacheIndexAndFilterBlocks(true));
+        database.setCompressionType(CompressionType.LZ4_COMPRESSION);
+        database.setWriteBufferManager(own(new WriteBufferManager(settings.writeBuffers(), cache)));
+        database.setWriteBufferSize(Math.max(MIB, settings.writeBuffers() / 4)).setTargetFileSizeBase(16 * MIB);
+        database.setMaxOpenFiles(FileDescriptors.ofStorage(settings.maxOpenFiles()) / 2);
+        database.setMaxBackgroundJobs(2)
+                .setBytesPerSync(MIB)
+                .setAllowFAllocate(false)
+                .setMaxFileOpeningThreads(1);
+        database.setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2).setMaxLogFileSize(4 * MIB);
+        database.setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0);
+    }
+
+    Options database() {
+        return database;
+    }
+
+    WriteOptions write() {
+        return write;
+    }
+
+    /** For what is read once, and would only drive other blocks out of the cache. */
+    ReadOptions uncached() {
+        return uncached;
+    }
+
+    FlushOptions flush() {
+        return flush;
+    }
+
+    private <T extends RocksObject> T own(T object) {
+        objects.push(object);
+        return object;
+    }
+
+    @Override
+    public void close() {
+        objects.forEach(RocksObject::close);
+    }
+}

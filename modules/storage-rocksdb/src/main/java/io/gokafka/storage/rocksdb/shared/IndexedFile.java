@@ -1,0 +1,30 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/** All that the index learns of one complete file. */
+record IndexedFile(int file, long length, List<Chunk> chunks) {
+    /**
+     * Reads a file. Damaged frames are left out, so reads of their entries report damage.
+     *
+     * @return empty when the file is missing, or the disk cannot read a part of the file
+     */
+    static Optional<IndexedFile> scan(LogFolder folder, int file, long salt) throws IOException {
+        long length = Disk.sizeOf(folder.file(file));
+        RecentChunks chunks = new RecentChunks();
+        try (FrameScanner scanner = new FrameScanner(folder, Place.startOf(file), salt)) {
+            for (Optional<FrameScanner.Item> item = scanner.next(); item.isPresent(); item = scanner.next()) {
+                if (item.get() instanceof FrameScanner.Whole(long place, FrameHeader header, ByteBuffer body)
+                        && header.type().hasEntries()) {
+                    chunks.add(place, Run.decode(header.log(), body));
+                }
+            }
+            return length < 0 || scanner.metUnreadable(0)
+                    ? Optional.empty()
+                    : Optional.of(new IndexedFile(file, length, chunks.ofFile(file)));
+        }
+    }
+}

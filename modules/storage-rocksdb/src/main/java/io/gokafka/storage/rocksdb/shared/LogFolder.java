@@ -1,0 +1,80 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The names in the folder {@code log}. A file is known by an {@code int}: appended files count up from 1, and files of moved entries count down from -1.
+ */
+record LogFolder(Path path) {
+    private static final Pattern NAME = Pattern.compile("([0-9]{10})\\.(log|moved|frames)");
+
+    static LogFolder in(Path storage) {
+        return new LogFolder(storage.resolve("log"));
+    }
+
+    static boolean isMoved(int file) {
+        return file < 0;
+    }
+
+    Path file(int file) {
+        return named(Math.abs(file), isMoved(file) ? "moved" : "log");
+    }
+
+    Path frameList(int file) {
+        return named(file, "frames");
+    }
+
+    private Path named(int number, String kind) {
+        String digits = Integer.toString(number);
+        return path.resolve("0".repeat(10 - digits.length()) + digits + "." + kind);
+    }
+
+    /** The files with frames. */
+    NavigableSet<Integer> files() throws IOException {
+        NavigableSet<Integer> files = numbers("log");
+        numbers("moved").forEach(number -> files.add(-number));
+        return files;
+    }
+
+    NavigableSet<Integer> frameLists() throws IOException {
+        return numbers("frames");
+    }
+
+    private NavigableSet<Integer> numbers(String kind) throws IOException {
+        NavigableSet<Integer> numbers = new TreeSet<>();
+        for (Path file : Disk.list(path)) {
+            Matcher name = NAME.matcher(file.getFileName().toString());
+            if (name.matches() && name.group(2).equals(kind) && Long.parseLong(name.group(1)) <= Integer.MAX_VALUE) {
+                numbers.add(Integer.parseInt(name.group(1)));
+            }
+        }
+        return numbers;
+    }
+
+    void deleteTemporaryFiles() throws IOException {
+        for (Path file : Disk.list(path)) {
+            if (file.toString().endsWith(Disk.TEMPORARY)) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    void sync() throws IOException {
+        Disk.syncDirectory(path);
+    }
+
+    long freeBytes() throws IOException {
+        return Files.getFileStore(path).getUsableSpace();
+    }
+
+    /** Names a place in a message. */
+    String describe(long place) {
+        return "byte " + Place.position(place) + " of " + file(Place.file(place));
+    }
+}

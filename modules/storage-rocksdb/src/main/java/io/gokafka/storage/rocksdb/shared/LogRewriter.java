@@ -1,0 +1,125 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.EntryFilter;
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.OffsetOutOfRangeException;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.support.EntrySieve;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Compacts sealed segments into a {@link Draft}. One frame then puts the draft in their place. For one thread, beside the thread that changes the log. */
+record LogRewriter(OpenLog log, LogReader reader, LogFolder folder) {
+    /** The segments of a rewrite. */
+    private record Part(long fromIndex, List<Segment> segments) {
+        static Optional<Part> of(LogLayout layout, long fromIndex, long toIndex) {
+            int first = layout.first(segment -> segment.nextIndex() > fromIndex);
+            int last = layout.first(segment -> segment.nextIndex() > toIndex);
+            boolean fits = first <= last
+                    && last < layout.sealed().size()
+                    && Math.max(layout.firstIndex(), layout.segment(first).firstIndex()) == fromIndex
+                    && layout.segment(last).nextIndex() - 1 == toIndex;
+            return fits ? Optional.of(new Part(fromIndex, layout.sealed().subList(first, last + 1))) : Optional.empty();
+        }
+
+        long toIndex() {
+            return segments.getLast().nextIndex() - 1;
+        }
+
+        boolean isIn(LogLayout layout) {
+            return of(layout, fromIndex, toIndex()).equals(Optional.of(this));
+        }
+    }
+
+    boolean rewrite(long fromIndex, long toIndex, EntryFilter filter) {
+        LogLayout layout = log.workingView().image().layout();
+        Part part = Part.of(layout, fromIndex, toIndex)
+                .orElseThrow(() -> new IllegalArgumentException("log " + log.id()
+                        + " has no sealed segments from index " + fromIndex + " to index " + toIndex));
+        checkSpace(part);
+        try (Draft draft = new Draft(
+                log,
+                fromIndex,
+                Math.max(layout.startOffset(), part.segments().getFirst().baseOffset()))) {
+            return copy(part, layout, filter, draft) && replace(part, draft.finish());
+        }
+    }
+
+    /** A write that finds the disk full fails all logs, so such a write is better not tried. */
+    private void checkSpace(Part part) {
+        long needed = part.segments().stream().mapToLong(Segment::size).sum();
+        try {
+            long free = folder.freeBytes();
+            if (free < needed) {
+                throw new StorageException("log " + log.id() + " cannot be compacted: that may take " + needed
+                        + " bytes, and the disk has " + free);
+            }
+        } catch (IOException e) {
+            throw new StorageException("cannot find out how much of the disk of " + folder.path() + " is free", e);
+        }
+    }
+
+    /** Returns whether the draft is worth taking: the part is still there, and something was left out or segments become one. */
+    private boolean copy(Part part, LogLayout layout, EntryFilter filter, Draft draft) {
+        EntrySieve<RuntimeException> sieve = new EntrySieve<>(filter, draft::put);
+        boolean changed = part.segments().size() > 1;
+        long index = part.fromIndex();
+        long offset = Math.max(layout.startOffset(), part.segments().getFirst().baseOffset());
+        while (index <= part.toIndex()) {
+            Optional<ByteBuffer> bytes = read(part, index);
+            if (bytes.isEmpty()) {
+                return false;
+            }
+            for (RecordBatch batch : Batches.verified(bytes.get(), offset, "log " + log.id())) {
+                if (batch.leaderEpoch() != layout.terms().termAt(index)) {
+                    throw new CorruptLogException(
+                            "log " + log.id() + " is damaged: entry " + index + " has a wrong term");
+                }
+                index += batch.entries();
+                offset = batch.nextOffset();
+                changed |= sieve.take(batch);
+            }
+        }
+        sieve.finish();
+        return changed;
+    }
+
+    /** Empty when the part has left the log. */
+    private Optional<ByteBuffer> read(Part part, long index) {
+        try (LogSlice slice = reader.readEntries(index, part.toIndex(), Run.MAX_BYTES)) {
+            return part.isIn(log.image().layout()) ? Optional.of(slice.toBuffer()) : Optional.empty();
+        } catch (OffsetOutOfRangeException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The sync runs without the log's lock, so appends go on. */
+    private boolean replace(Part part, Segment written) {
+        OptionalLong place = log.change(view -> {
+            LogLayout layout = view.image().layout();
+            if (!part.isIn(layout)) {
+                return OptionalLong.empty();
+            }
+            int first = layout.sealed().indexOf(part.segments().getFirst());
+            return OptionalLong.of(log.writer()
+                    .change(log.stored(), layout.replaced(first, part.segments().size(), written), false));
+        });
+        place.ifPresent(log.writer()::sync);
+        return place.isPresent();
+    }
+
+    void noteCompacted(long index) {
+        log.writer().sync(log.change(view -> {
+            if (index < 0 || index > view.bounds().lastIndex()) {
+                throw new IllegalArgumentException("log " + log.id() + " cannot be compacted to index " + index
+                        + ": it ends at " + view.bounds().lastIndex());
+            }
+            return log.writer().change(log.stored(), view.image().layout().compactedTo(index), false);
+        }));
+    }
+}

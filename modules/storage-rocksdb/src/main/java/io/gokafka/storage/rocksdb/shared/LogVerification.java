@@ -1,0 +1,108 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.EntryPosition;
+import io.gokafka.api.storage.Finding;
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.VerifyListener;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** Reads all entries of a log, and compares each batch with its checksum, with the index and with the log's terms. For one thread, and one use. */
+final class LogVerification {
+    private final LogImage log;
+    private final LogReader reader;
+    private final LogFolder folder;
+    private final VerifyListener listener;
+    private long index;
+    private long offset;
+
+    /** Entries that cannot be read follow each other by thousands, and are one finding. */
+    private boolean isAfterUnreadable;
+
+    LogVerification(LogImage log, LogReader reader, LogFolder folder, VerifyListener listener) {
+        this.log = log;
+        this.reader = reader;
+        this.folder = folder;
+        this.listener = listener;
+        this.index = log.layout().firstIndex();
+        this.offset = log.layout().startOffset();
+    }
+
+    void run() {
+        while (index <= log.layout().lastIndex()) {
+            try {
+                ByteBuffer bytes = read();
+                var _ = reader.walkFrom(index, walk -> check(walk, bytes));
+                isAfterUnreadable = false;
+            } catch (CorruptLogException e) {
+                if (!isAfterUnreadable) {
+                    listener.found(Finding.damaged("entry " + index + " cannot be read: " + e.getMessage())
+                            .of(index, offset));
+                }
+                isAfterUnreadable = true;
+                index++;
+            }
+        }
+    }
+
+    /** Near unreadable bytes, only the next entry. */
+    private ByteBuffer read() {
+        if (!isAfterUnreadable) {
+            try {
+                return read(Run.MAX_BYTES);
+            } catch (CorruptLogException _) {
+                // The next entry may be whole.
+            }
+        }
+        return read(1);
+    }
+
+    private ByteBuffer read(int maxBytes) {
+        try (LogSlice slice = reader.readEntries(index, Long.MAX_VALUE, maxBytes)) {
+            return slice.toBuffer();
+        }
+    }
+
+    private boolean check(EntryWalk walk, ByteBuffer bytes) {
+        int at = 0;
+        do {
+            EntryPosition entry = walk.entry();
+            flaw(entry, bytes.slice(at, entry.sizeInBytes()))
+                    .ifPresent(flaw -> listener.found(Finding.damaged(
+                                    folder.file(Place.file(walk.place())),
+                                    "entry " + entry.index() + " of log " + log.id() + ": " + flaw)
+                            .at(Place.position(walk.place()))
+                            .of(entry.index(), entry.baseOffset())));
+            listener.checked(entry.sizeInBytes());
+            at += entry.sizeInBytes();
+            index = entry.nextIndex();
+            offset = entry.nextOffset();
+        } while (at < bytes.limit() && walk.next());
+        return true;
+    }
+
+    private Optional<String> flaw(EntryPosition entry, ByteBuffer bytes) {
+        try {
+            RecordBatch batch = RecordBatch.verified(bytes);
+            EntryPosition found = new EntryPosition(
+                    entry.index(),
+                    batch.leaderEpoch(),
+                    batch.baseOffset(),
+                    batch.nextOffset(),
+                    batch.maxTimestamp(),
+                    batch.sizeInBytes(),
+                    batch.entries());
+            if (!found.equals(entry)) {
+                return Optional.of("the batch says " + found + ", and the index says " + entry);
+            }
+            return isAfterUnreadable || entry.baseOffset() == offset
+                    ? Optional.empty()
+                    : Optional.of("the entry before ends at offset " + offset);
+        } catch (InvalidBatchException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.LogId;
+import io.gokafka.api.storage.Vote;
+import io.gokafka.api.storage.support.VoteCodec;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+
+/** Writes the changes of all logs as frames, and shows each change in memory. Only {@link #sync} makes a change durable. Safe for use by several threads. */
+final class LogWriter {
+    private final SharedLog shared;
+    private final Logs logs;
+    private final RecentChunks recent;
+    private final Checkpoints checkpoints;
+
+    /** Rises with each change that may leave dead bytes. */
+    private final AtomicLong releases = new AtomicLong();
+
+    LogWriter(SharedLog shared, Logs logs, RecentChunks recent, Checkpoints checkpoints) {
+        this.shared = shared;
+        this.logs = logs;
+        this.recent = recent;
+        this.checkpoints = checkpoints;
+    }
+
+    long newNumber() {
+        return logs.newNumber();
+    }
+
+    long releases() {
+        return releases.get();
+    }
+
+    /** Each method that writes returns the place for {@link #sync}. */
+    long create(LogId id) {
+        LogImage image = LogImage.created(newNumber(), id, newNumber());
+        return append(Frame.created(image), _ -> logs.add(image));
+    }
+
+    long delete(LogImage log) {
+        return release(Frame.of(FrameType.DELETED, log.number(), new byte[0]), _ -> logs.remove(log.id()));
+    }
+
+    void append(StoredLog log, Run run) {
+        LogLayout longer = log.image().layout().appended(run);
+        var _ = append(Frame.of(FrameType.APPENDED, run), place -> {
+            recent.add(place, run);
+            log.publish(longer, place, false);
+        });
+    }
+
+    /** Writes entries of a segment that no log has yet. */
+    void appendDraft(Run run) {
+        var _ = release(Frame.of(FrameType.COPIED, run), place -> recent.add(place, run));
+    }
+
+    /** @param truncates whether entries leave the log's end */
+    long change(StoredLog log, LogLayout layout, boolean truncates) {
+        Frame frame = Frame.of(FrameType.LAYOUT, log.image().number(), Encoder.bytesOf(layout::encode));
+        return release(frame, place -> log.publish(layout, place, truncates));
+    }
+
+    long vote(StoredLog log, Vote vote) {
+        Frame frame = Frame.of(FrameType.VOTE, log.image().number(), VoteCodec.encode(vote));
+        return append(frame, _ -> log.publish(image -> image.with(vote)));
+    }
+
+    long snapshot(StoredLog log, byte[] encoded) {
+        Frame frame = Frame.of(FrameType.SNAPSHOT, log.image().number(), encoded);
+        return release(frame, place -> log.publish(image -> image.withSnapshot(place, frame.header(0))));
+    }
+
+    /** Completes the active file, so that its space can be freed. */
+    void roll() {
+        shared.roll();
+        checkpoints.keepUp();
+    }
+
+    void sync(long place) {
+        shared.sync(place);
+    }
+
+    private long release(Frame frame, LongConsumer apply) {
+        long end = append(frame, apply);
+        releases.incrementAndGet();
+        return end;
+    }
+
+    private long append(Frame frame, LongConsumer apply) {
+        long end = shared.append(frame, apply);
+        checkpoints.keepUp();
+        return end;
+    }
+}

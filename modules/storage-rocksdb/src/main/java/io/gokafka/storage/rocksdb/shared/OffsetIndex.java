@@ -1,0 +1,348 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.storage.rocksdb.common.NativeCalls;
+import io.gokafka.storage.rocksdb.common.RocksSettings;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the {@link IndexDatabase} true to the complete files. Files that the database lacks are read in the background. A database that is damaged, or
+ * belongs to other files, is replaced by an empty database and filled in the same way. Look-ups wait meanwhile.
+ *
+ * <p>Safe for use by several threads.
+ */
+final class OffsetIndex implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(OffsetIndex.class.getName());
+
+    /** A disk that damages each new database must not keep a look-up waiting for ever. */
+    private static final int MAX_REBUILDS_OF_A_CALL = 2;
+
+    private static final long HEALTH_CHECK_MILLIS = 100;
+
+    /** Reading more files than this takes long enough to tell the operator. */
+    private static final int FEW_FILES = 8;
+
+    /**
+     * Where and how the index is kept.
+     *
+     * @param directory exists, on the default file system
+     * @param mergesTables false for a scratch copy
+     */
+    record Options(Path directory, RocksSettings settings, long salt, boolean mergesTables) {}
+
+    private final Options options;
+    private final SharedFiles files;
+    private final Health health;
+    private final Worker worker;
+
+    /** Guards the next three fields, and all changes of the database. Fair, so that a checkpoint gets in between two files of a rebuild. */
+    private final ReentrantLock changing = new ReentrantLock(true);
+
+    private final Deque<Integer> unindexed = new ArrayDeque<>();
+    private int firstIncompleteFile;
+    private long unflushedBytes;
+    private volatile IndexDatabase database;
+
+    /** Guards the changes of the next three fields. */
+    private final ReentrantLock status = new ReentrantLock();
+
+    private final Condition completed = status.newCondition();
+    private volatile boolean isComplete;
+    private volatile boolean isDamaged;
+    private volatile long generation;
+
+    private volatile Map<Integer, Long> filesAtOpening = Map.of();
+    private final AtomicReference<@Nullable String> firstDamage = new AtomicReference<>();
+
+    private OffsetIndex(Options options, SharedFiles files, Health health, Executor executor, int firstIncompleteFile)
+            throws IOException {
+        this.options = options;
+        this.files = files;
+        this.health = health;
+        this.firstIncompleteFile = firstIncompleteFile;
+        this.database = openOrReplace();
+        this.worker = new Worker(executor, this::catchUp);
+    }
+
+    /** @param firstIncompleteFile the file of the checkpoint; this file and the later files come by {@link #add} */
+    static OffsetIndex open(
+            Options options, SharedFiles files, Health health, Executor executor, int firstIncompleteFile)
+            throws IOException {
+        OffsetIndex index = new OffsetIndex(options, files, health, executor, firstIncompleteFile);
+        index.isComplete = index.unindexed.isEmpty();
+        return index;
+    }
+
+    /** Begins to read the files that the database lacks. Without this call, the first look-up begins that. */
+    void start() {
+        if (!isComplete) {
+            worker.request();
+        }
+    }
+
+    private IndexDatabase openOrReplace() throws IOException {
+        try {
+            return openChecked();
+        } catch (CorruptLogException e) {
+            logDamage(e);
+            Disk.empty(options.directory());
+            return openChecked();
+        }
+    }
+
+    private IndexDatabase openChecked() throws IOException {
+        IndexDatabase opened = IndexDatabase.open(options.directory(), options.settings(), options.mergesTables());
+        try {
+            NavigableMap<Integer, Long> indexed = opened.files();
+            if (!opened.claim(options.salt()) || indexed.ceilingKey(firstIncompleteFile) != null) {
+                throw new CorruptLogException("the index is that of other files");
+            }
+            filesAtOpening = indexed;
+            unindexed.clear();
+            files.all().stream()
+                    .filter(file -> file < firstIncompleteFile && !indexed.containsKey(file))
+                    .forEach(unindexed::add);
+        } catch (RuntimeException e) {
+            opened.close();
+            throw e;
+        }
+        if (unindexed.size() > FEW_FILES) {
+            LOG.log(
+                    Level.WARNING,
+                    "the index in {0} lacks {1} files; reads of older records wait until those files are indexed",
+                    options.directory(),
+                    unindexed.size());
+        }
+        return opened;
+    }
+
+    private void logDamage(CorruptLogException damage) {
+        firstDamage.compareAndSet(null, damage.getMessage());
+        LOG.log(
+                Level.WARNING,
+                "the index in {0} is damaged, and is rebuilt from the shared log; no record is lost: {1}",
+                options.directory(),
+                damage.getMessage());
+    }
+
+    /** The files that the database had when it was opened, with their lengths. */
+    Map<Integer, Long> filesAtOpening() {
+        return filesAtOpening;
+    }
+
+    /** Why the database was first replaced, if it was. */
+    Optional<String> firstDamage() {
+        return Optional.ofNullable(firstDamage.get());
+    }
+
+    /** Rises when the database is found to be damaged. What was read under an earlier generation may be untrue of the new database. */
+    long generation() {
+        return generation;
+    }
+
+    /** Reads the database once the database has all complete files. Damage of the database never reaches the caller as such. */
+    <T> T read(Function<IndexDatabase, T> read) {
+        for (int rebuilds = 0; ; rebuilds++) {
+            long seen = awaitComplete();
+            IndexDatabase used = database;
+            try {
+                return NativeCalls.call(() -> read.apply(used));
+            } catch (CorruptLogException e) {
+                if (rebuilds >= MAX_REBUILDS_OF_A_CALL) {
+                    throw health.fail("the index was damaged again and again; check the disk", e);
+                }
+                markDamaged(seen, e);
+            } catch (StorageException e) {
+                if (generation == seen) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Returns the generation that is complete. */
+    private long awaitComplete() {
+        while (true) {
+            long seen = generation;
+            if (isComplete) {
+                return seen;
+            }
+            health.check();
+            worker.request();
+            status.lock();
+            try {
+                var _ = isComplete || completed.await(HEALTH_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new StorageException("the wait for the index was interrupted", e);
+            } finally {
+                status.unlock();
+            }
+        }
+    }
+
+    private void markDamaged(long seen, CorruptLogException damage) {
+        status.lock();
+        try {
+            if (generation == seen && !isDamaged) {
+                logDamage(damage);
+                isComplete = false;
+                isDamaged = true;
+                generation = seen + 1;
+            }
+        } finally {
+            status.unlock();
+        }
+    }
+
+    /** Adds the next complete file, whose checkpoint is durable. */
+    void add(IndexedFile file) {
+        var _ = change(() -> {
+            firstIncompleteFile = Math.max(firstIncompleteFile, file.file() + 1);
+            put(file);
+            return true;
+        });
+    }
+
+    private void put(IndexedFile file) {
+        if (!isDamaged) {
+            database.change(List.of(file), List.of());
+            unflushedBytes += file.length();
+            if (unflushedBytes >= options.settings().maxWal()) {
+                flush();
+            }
+        }
+    }
+
+    private void flush() {
+        database.flush();
+        unflushedBytes = 0;
+    }
+
+    /**
+     * Replaces files by a file of their live entries, durably, and retires the replaced files.
+     *
+     * @param seen the generation by which the replacement was decided
+     * @param publish gives the new file, if there is one, its name
+     * @param beforeRetirement runs when no look-up in the database leads to the replaced files any more
+     * @return false when the database was replaced meanwhile; no file is retired then
+     */
+    boolean replace(
+            long seen, Collection<Integer> replaced, Supplier<List<IndexedFile>> publish, Runnable beforeRetirement) {
+        return change(() -> {
+            if (generation != seen || !isComplete) {
+                return false;
+            }
+            database.change(publish.get(), replaced);
+            flush(); // from now on, an indexed file that is missing is damage
+            beforeRetirement.run();
+            files.retire(replaced);
+            return true;
+        });
+    }
+
+    /** Forgets segments that no log has, and whose end is durable. */
+    void deleteSegments(List<IndexKeys.SegmentKey> segments) {
+        var _ = change(() -> {
+            files.announceRemoval();
+            database.deleteSegments(segments);
+            return true;
+        });
+    }
+
+    /** False when the database is damaged. Any other failure of the database fails all logs. */
+    private boolean change(BooleanSupplier change) {
+        changing.lock();
+        try {
+            health.check();
+            return change.getAsBoolean();
+        } catch (CorruptLogException e) {
+            markDamaged(generation, e);
+            return false;
+        } catch (StorageException e) {
+            throw health.fail("cannot write the index", e);
+        } finally {
+            changing.unlock();
+            if (isDamaged) {
+                worker.request();
+            }
+        }
+    }
+
+    private boolean catchUp() {
+        try {
+            return health.isWorking() && !isComplete && (change(this::indexNextFile) || !isComplete);
+        } catch (RuntimeException | Error e) {
+            var _ = health.fail("cannot index the shared log", e);
+            return false;
+        }
+    }
+
+    private boolean indexNextFile() {
+        try {
+            if (isDamaged) {
+                database.close();
+                Disk.empty(options.directory());
+                database = openChecked();
+                isDamaged = false;
+            }
+            Integer file = unindexed.poll();
+            if (file != null) {
+                Disk.uninterruptibly(() -> IndexedFile.scan(files.folder(), file, options.salt()))
+                        .ifPresentOrElse(this::put, () -> logUnreadable(file));
+            }
+        } catch (IOException | CorruptLogException e) {
+            throw health.fail("cannot index the shared log", e);
+        }
+        return !unindexed.isEmpty() || !complete();
+    }
+
+    /** Such a file is not indexed, so it is never deleted. */
+    private void logUnreadable(int file) {
+        LOG.log(
+                Level.ERROR,
+                "the disk cannot read {0}; its records count as damaged, and the next start tries again",
+                files.folder().file(file));
+    }
+
+    private boolean complete() {
+        status.lock();
+        try {
+            isComplete = !isDamaged;
+            completed.signalAll();
+            return isComplete;
+        } finally {
+            status.unlock();
+        }
+    }
+
+    /** The {@link Health} is closed before. */
+    @Override
+    public void close() {
+        changing.lock();
+        try {
+            database.close();
+        } finally {
+            changing.unlock();
+        }
+    }
+}

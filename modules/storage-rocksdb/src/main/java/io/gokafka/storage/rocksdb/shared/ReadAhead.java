@@ -1,0 +1,123 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.storage.StorageException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/**
+ * Tells the operating system which bytes a reader of old entries will want next. One log's entries are scattered over the shared files, so the system's
+ * own read-ahead cannot find them. The disk then reads many of them at a time, while the reader sends the earlier entries.
+ *
+ * <p>Safe for use by several threads. One platform thread gives the advice; advice that would have to wait for long is dropped.
+ */
+final class ReadAhead implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(ReadAhead.class.getName());
+
+    private static final int MIN_READ_BYTES = 8 << 10;
+    private static final int READS_AHEAD = 8;
+    private static final int MAX_BYTES_AHEAD = 8 << 20;
+    private static final int MAX_WAITING = 256;
+
+    /** Reading so many bytes in vain is cheaper than another request to the disk. */
+    private static final int MAX_GAP = 16 << 10;
+
+    /** Linux reads no more for one piece of advice than a device's read-ahead, which is 128 KiB by default. */
+    private static final int MAX_ADVICE_BYTES = 128 << 10;
+
+    /** The entries of one log that were advised last. */
+    static final class Window {
+        /** The next advice is due when a read passes {@code refillAt}. */
+        private record Range(long from, long refillAt, long to) {}
+
+        private final AtomicBoolean isWaiting = new AtomicBoolean();
+        private volatile Range range = new Range(0, 0, 0);
+    }
+
+    /** Asks the system to read a part of a file into its cache. */
+    interface Advice {
+        void willNeed(Path file, List<PageCache.Range> ranges);
+    }
+
+    private final LogFolder folder;
+    private final Advice advice;
+    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
+            0,
+            1,
+            10,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(MAX_WAITING),
+            Thread.ofPlatform().daemon().name("storage-read-ahead").factory());
+
+    ReadAhead(LogFolder folder, Advice advice) {
+        this.folder = folder;
+        this.advice = advice;
+    }
+
+    /**
+     * Notes a read of old entries.
+     *
+     * @param next the index after the entries that were read
+     * @param walkFrom gives a walk over the log from an index on
+     */
+    void after(Window window, long first, long next, int bytes, LongFunction<EntryWalk> walkFrom) {
+        Window.Range known = window.range;
+        boolean follows = known.from() <= first && first <= known.to();
+        if (bytes < MIN_READ_BYTES
+                || (follows && next < known.refillAt())
+                || !window.isWaiting.compareAndSet(false, true)) {
+            return;
+        }
+        long from = follows ? known.to() : first;
+        int wanted = (int) Math.min((long) READS_AHEAD * bytes, Math.max(bytes, MAX_BYTES_AHEAD));
+        try {
+            thread.execute(() -> advise(window, first, () -> walkFrom.apply(from), wanted));
+        } catch (RejectedExecutionException _) {
+            window.isWaiting.set(false);
+        }
+    }
+
+    private void advise(Window window, long readerAt, Supplier<EntryWalk> start, int bytes) {
+        try {
+            EntryWalk walk = start.get();
+            long from = walk.before().index();
+            Extents extents = walk.collect(_ -> true, bytes);
+            long to = walk.before().index();
+            window.range = new Window.Range(readerAt, from + (to - from) / 2, to);
+            advise(extents);
+        } catch (MissingEntryException | StorageException e) {
+            LOG.log(Level.DEBUG, "no read-ahead; the reader itself meets this, if it matters: {0}", e.getMessage());
+        } finally {
+            window.isWaiting.set(false);
+        }
+    }
+
+    private void advise(Extents extents) {
+        List<PageCache.Range> ranges = new ArrayList<>();
+        for (int first = 0; first < extents.count(); ) {
+            int last = extents.lastNear(first, MAX_GAP, Integer.MAX_VALUE);
+            for (long at = extents.position(first); at < extents.endPosition(last); at += MAX_ADVICE_BYTES) {
+                ranges.add(new PageCache.Range(at, Math.min(MAX_ADVICE_BYTES, extents.endPosition(last) - at)));
+            }
+            first = last + 1;
+            if (first == extents.count() || extents.file(first) != extents.file(last)) {
+                advice.willNeed(folder.file(extents.file(last)), List.copyOf(ranges));
+                ranges.clear();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdown();
+        thread.getQueue().clear();
+    }
+}

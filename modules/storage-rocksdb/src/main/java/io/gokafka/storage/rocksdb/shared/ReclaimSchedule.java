@@ -1,0 +1,105 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/** Runs the {@link Reclaimer} on a platform thread, when bytes may have died. Comparing files with logs takes at most a twentieth of that thread's time. */
+final class ReclaimSchedule implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(ReclaimSchedule.class.getName());
+
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY = Duration.ofSeconds(30);
+    private static final int PAUSES_FOR_A_SURVEY = 20;
+
+    /** A pass finds nothing new while these stay the same. */
+    private record Progress(long releases, int indexedFiles) {}
+
+    private final Reclaimer reclaimer;
+    private final Places places;
+    private final Supplier<Progress> progress;
+    private final ReserveFile reserve;
+    private final Health health;
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("storage-reclaim").unstarted(this::run);
+
+    ReclaimSchedule(
+            Reclaimer reclaimer,
+            Places places,
+            LogWriter writer,
+            Checkpoints checkpoints,
+            ReserveFile reserve,
+            Health health) {
+        this.reclaimer = reclaimer;
+        this.places = places;
+        this.progress = () -> new Progress(writer.releases(), checkpoints.doneBelow());
+        this.reserve = reserve;
+        this.health = health;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    private void run() {
+        Progress seen = new Progress(-1, 0);
+        long lastPass = System.nanoTime();
+        try {
+            while (health.isWorking()) {
+                Thread.sleep(PAUSE.plus(reclaimer.surveyTime().multipliedBy(PAUSES_FOR_A_SURVEY)));
+                Progress now = progress.get();
+                boolean isDue = !now.equals(seen)
+                        || System.nanoTime() - lastPass > RETRY.toNanos() * (reclaimer.awaitsSettledFiles() ? 1 : 10);
+                if (!tryToFree(isDue)) {
+                    Thread.sleep(RETRY);
+                } else if (isDue) {
+                    seen = now;
+                    lastPass = System.nanoTime();
+                }
+            }
+        } catch (InterruptedException _) {
+            // closed
+        }
+    }
+
+    /** A failure here leaves all files as they were, so it fails no log. */
+    private boolean tryToFree(boolean isDue) throws InterruptedException {
+        try {
+            places.files().deleteRetired();
+            if (isDue) {
+                while (reclaimer.pass()) {
+                    Thread.sleep(reclaimer.surveyTime().multipliedBy(PAUSES_FOR_A_SURVEY));
+                }
+                reserve.restore();
+            }
+            return true;
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            if (health.isWorking() && !Thread.currentThread().isInterrupted()) {
+                LOG.log(
+                        Level.WARNING,
+                        "cannot free space in {0}, and will try again: {1}",
+                        places.files().folder().path(),
+                        e.toString());
+            }
+            return false;
+        }
+    }
+
+    /** Abandons a running rewrite. */
+    @Override
+    public void close() {
+        thread.interrupt();
+        boolean interrupted = Thread.interrupted();
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException _) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Frees space. A pass compares each complete file with the logs, deletes the files without live bytes, and rewrites the files that the
+ * {@link RewritePolicy} chooses. No count of live bytes is kept between passes, so no count can go wrong.
+ *
+ * <p>For one thread.
+ */
+final class Reclaimer {
+    private final SharedLog shared;
+    private final Places places;
+    private final Logs logs;
+    private final LogWriter writer;
+    private final FileRewriter rewriter;
+    private final RewritePolicy policy;
+    private final Clock clock;
+    private Map<Integer, FileUsage> usage = Map.of();
+
+    /** Files with damaged live bytes. Such a file is tried again when more of it has died. */
+    private final Set<FileUsage> stuck = new HashSet<>();
+
+    private Duration surveyTime = Duration.ZERO;
+
+    Reclaimer(SharedLog shared, FileRewriter rewriter, RewritePolicy policy, Clock clock) {
+        this.shared = shared;
+        this.places = rewriter.places();
+        this.logs = rewriter.logs();
+        this.writer = rewriter.writer();
+        this.rewriter = rewriter;
+        this.policy = policy;
+        this.clock = clock;
+    }
+
+    /** Returns whether another pass may free more at once. */
+    boolean pass() throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        long generation = places.index().generation();
+        // Files and segments are listed before the logs are asked. Else a new segment would look dead.
+        Map<Integer, Long> lengths = places.index().read(IndexDatabase::files);
+        List<IndexKeys.SegmentKey> segments = places.index().read(IndexDatabase::segments);
+        long end = shared.end();
+        Liveness liveness = new Liveness(shared.betweenFrames(() -> Liveness.Owner.of(logs)));
+        survey(lengths, liveness);
+        surveyTime = Duration.ofNanos(System.nanoTime() - began);
+
+        shared.sync(); // what has made bytes dead must not come undone
+        List<Integer> dead = usage.values().stream()
+                .filter(file -> file.liveBytes() == 0)
+                .map(FileUsage::file)
+                .toList();
+        retire(generation, dead, List::of);
+        List<IndexKeys.SegmentKey> deadSegments =
+                segments.stream().filter(segment -> !liveness.isLive(segment)).toList();
+        if (!deadSegments.isEmpty()) {
+            places.index().deleteSegments(deadSegments);
+        }
+        return rewrite(generation, liveness) || rollIfMostlyDead(end, liveness);
+    }
+
+    /** How long the last pass took to compare the files with the logs. */
+    Duration surveyTime() {
+        return surveyTime;
+    }
+
+    /** Whether a file will be rewritten if nothing changes for a while. */
+    boolean awaitsSettledFiles() {
+        return usage.values().stream()
+                .anyMatch(file -> file.liveBytes() > 0 && RewritePolicy.isMostlyDead(file) && !stuck.contains(file));
+    }
+
+    private void survey(Map<Integer, Long> lengths, Liveness liveness) {
+        Map<Integer, FileUsage> now = new TreeMap<>();
+        lengths.forEach((file, length) -> places.index()
+                .read(database -> database.summary(file))
+                .ifPresent(chunks -> {
+                    long live = liveness.liveBytes(file, chunks);
+                    FileUsage before = usage.get(file);
+                    now.put(
+                            file,
+                            before != null && before.liveBytes() == live
+                                    ? before
+                                    : new FileUsage(file, length, live, clock.instant()));
+                }));
+        usage = now;
+        stuck.removeIf(file -> !file.equals(now.get(file.file())));
+    }
+
+    private boolean rewrite(long generation, Liveness liveness) throws IOException, InterruptedException {
+        List<FileUsage> needed =
+                usage.values().stream().filter(file -> file.liveBytes() > 0).toList();
+        List<FileUsage> chosen = policy.choose(
+                needed, file -> !stuck.contains(file), places.files().folder().freeBytes(), clock.instant());
+        if (chosen.isEmpty()) {
+            return false;
+        }
+        try (MovedFile target = new MovedFile(places.files(), rewriter.salt())) {
+            Set<Integer> emptied =
+                    rewriter.copy(chosen.stream().map(FileUsage::file).toList(), liveness, target);
+            chosen.stream().filter(file -> !emptied.contains(file.file())).forEach(stuck::add);
+            shared.sync(); // the moved snapshots, and newer snapshots that have made a move needless
+            retire(generation, emptied, target::publish);
+        }
+        return true;
+    }
+
+    private void retire(long generation, Collection<Integer> files, Supplier<List<IndexedFile>> publish)
+            throws IOException {
+        if (!files.isEmpty()) {
+            var _ = places.index()
+                    .replace(
+                            generation, files, publish, () -> places.recent().forgetBefore(Collections.max(files) + 1));
+            places.files().deleteRetired();
+        }
+    }
+
+    private boolean rollIfMostlyDead(long end, Liveness liveness) {
+        int file = Place.file(end);
+        List<ChunkSummary> chunks =
+                places.recent().ofFile(file).stream().map(ChunkSummary::of).toList();
+        boolean rolls = policy.rolls(
+                new FileUsage(file, Place.position(end), liveness.liveBytes(file, chunks), clock.instant()));
+        if (rolls && Place.file(shared.end()) == file) {
+            writer.roll();
+        }
+        return rolls;
+    }
+}

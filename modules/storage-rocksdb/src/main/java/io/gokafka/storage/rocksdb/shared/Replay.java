@@ -1,0 +1,142 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.storage.CorruptLogException;
+import java.io.IOException;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Finds the state of all logs: the checkpoint, and the frames after the checkpoint. Changes nothing on disk.
+ *
+ * <p>Bytes that are no frame are <em>damage</em> if the shared log was synced beyond them. The logs that wrote those bytes are marked as damaged, and
+ * the replay goes on. Otherwise the bytes are a torn write, and the shared log ends there.
+ *
+ * <p>For one thread, and one use.
+ */
+final class Replay {
+    /**
+     * What a replay has found.
+     *
+     * @param chunks where the replayed entries are
+     * @param synced the frames before this place are surely durable
+     * @param end the place after the last frame that counts
+     */
+    record Result(Checkpoint from, List<LogImage> logs, long nextNumber, RecentChunks chunks, long synced, long end) {
+        /** The first file without replayed bytes. */
+        int nextFile() {
+            return Place.file(end) + (Place.position(end) == 0 ? 0 : 1);
+        }
+    }
+
+    private final LogFolder folder;
+    private final Checkpoint checkpoint;
+    private final NavigableSet<Integer> files;
+    private final FrameList list;
+    private final ReplayedLogs logs;
+    private final RecentChunks chunks = new RecentChunks();
+    private long synced;
+    private boolean hasLookedAhead;
+
+    private Replay(LogFolder folder, Checkpoint checkpoint) throws IOException {
+        this.folder = folder;
+        this.checkpoint = checkpoint;
+        this.files = folder.files();
+        this.list = FrameList.read(folder, checkpoint);
+        this.logs = new ReplayedLogs(checkpoint);
+        this.synced = Math.max(Place.startOf(checkpoint.file()), list.synced());
+    }
+
+    /** @throws CorruptLogException when frames are lost, and nothing tells which logs wrote those frames */
+    static Result run(LogFolder folder, Checkpoint checkpoint) throws IOException {
+        return Disk.uninterruptibly(() -> new Replay(folder, checkpoint).run());
+    }
+
+    private Result run() throws IOException {
+        if (!checkpoint.isOfStop()
+                && !files.contains(checkpoint.file())
+                && synced == Place.startOf(checkpoint.file())) {
+            throw new CorruptLogException(
+                    folder.file(checkpoint.file()) + " is missing, and may have had changes of any log");
+        }
+        OptionalLong end = OptionalLong.empty();
+        for (int file = checkpoint.file(); end.isEmpty(); file++) {
+            end = replay(file);
+        }
+        return new Result(checkpoint, logs.all(), logs.nextNumber(), chunks, synced, end.getAsLong());
+    }
+
+    /** Returns the end of the shared log, if the shared log ends in this file. */
+    private OptionalLong replay(int file) throws IOException {
+        try (FrameScanner scanner = new FrameScanner(folder, Place.startOf(file), checkpoint.salt())) {
+            for (Optional<FrameScanner.Item> item = scanner.next(); item.isPresent(); item = scanner.next()) {
+                switch (item.get()) {
+                    case FrameScanner.Whole frame -> apply(frame);
+                    case FrameScanner.Gap gap -> {
+                        if (endsAt(gap)) {
+                            checkReadable(scanner, gap);
+                            return OptionalLong.of(Math.max(gap.from(), synced));
+                        }
+                    }
+                }
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    private void apply(FrameScanner.Whole frame) {
+        FrameHeader header = frame.header();
+        synced = Math.max(synced, header.synced());
+        if (header.type().hasEntries()) {
+            Run run = Run.decode(header.log(), frame.body());
+            chunks.add(frame.place(), run);
+            logs.apply(header.type(), run);
+        } else {
+            logs.apply(frame);
+        }
+    }
+
+    /** Marks the logs that the synced part of a gap has damaged. Returns whether the gap reaches beyond that part. */
+    private boolean endsAt(FrameScanner.Gap gap) throws IOException {
+        if (gap.to() > synced && !hasLookedAhead) {
+            lookAhead(gap.to());
+        }
+        if (gap.from() < synced) {
+            String how = "a frame at or after " + folder.describe(gap.from()) + " is damaged or missing";
+            owners(gap, how).forEach(owner -> logs.lost(owner, how));
+        }
+        return gap.to() > synced;
+    }
+
+    private List<FrameList.Owner> owners(FrameScanner.Gap gap, String how) {
+        return list.between(gap.from(), Math.min(gap.to(), synced))
+                .or(() -> gap.header()
+                        .filter(header -> header.type() != FrameType.CREATED)
+                        .map(header -> List.of(new FrameList.Owner(gap.from(), header.log(), Optional.empty()))))
+                .orElseThrow(() -> new CorruptLogException(how + ", and may have been a change of any log"));
+    }
+
+    /** Later frames prove syncs that the frame list has lost with the power. */
+    private void lookAhead(long from) throws IOException {
+        hasLookedAhead = true;
+        for (int file : files.tailSet(Place.file(from))) {
+            try (FrameScanner scanner =
+                    new FrameScanner(folder, Math.max(from, Place.startOf(file)), checkpoint.salt())) {
+                for (Optional<FrameScanner.Item> item = scanner.next(); item.isPresent(); item = scanner.next()) {
+                    if (item.get() instanceof FrameScanner.Whole frame) {
+                        synced = Math.max(synced, frame.header().synced());
+                    }
+                }
+            }
+        }
+    }
+
+    /** An unreadable page is no proof of a torn write: the page may hold acknowledged frames. */
+    private void checkReadable(FrameScanner scanner, FrameScanner.Gap gap) {
+        if (scanner.metUnreadable(gap.from()) && gap.from() >= synced) {
+            throw new CorruptLogException(
+                    "the disk cannot read the shared log from " + folder.describe(gap.from()) + " on");
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.LogId;
+import io.gokafka.api.storage.support.VoteCodec;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** The logs while a {@link Replay} applies frames to them. For one thread. */
+final class ReplayedLogs {
+    /** More numbers than the lost frames of a replay can have used. */
+    private static final long NUMBERS_AFTER_DAMAGE = 1L << Integer.SIZE;
+
+    private final Map<Long, LogImage> logs = new HashMap<>();
+    private final Map<LogId, Long> numbers = new HashMap<>();
+    private long nextNumber;
+    private boolean hasLostFrames;
+
+    ReplayedLogs(Checkpoint checkpoint) {
+        nextNumber = checkpoint.nextNumber();
+        checkpoint.logs().forEach(this::add);
+    }
+
+    List<LogImage> all() {
+        return List.copyOf(logs.values());
+    }
+
+    long nextNumber() {
+        return nextNumber + (hasLostFrames ? NUMBERS_AFTER_DAMAGE : 0);
+    }
+
+    /** Applies a frame without entries. */
+    void apply(FrameScanner.Whole frame) {
+        long log = frame.header().log();
+        ByteBuffer body = frame.body();
+        switch (frame.header().type()) {
+            case CREATED -> add(Decoder.whole(body, "a new log", LogImage::decode));
+            case LAYOUT -> {
+                LogLayout layout = Decoder.whole(body, "the layout of a log", LogLayout::decode);
+                used(layout.active().number());
+                change(log, image -> image.with(layout));
+            }
+            case VOTE -> change(log, image -> image.with(VoteCodec.decode(body, "a vote of log " + image.id())));
+            case SNAPSHOT -> change(log, image -> image.withSnapshot(frame.place(), frame.header()));
+            case DELETED -> remove(log);
+            case APPENDED, COPIED, END -> {}
+        }
+    }
+
+    void apply(FrameType type, Run run) {
+        used(run.segment());
+        if (type == FrameType.APPENDED) {
+            change(
+                    run.log(),
+                    image -> run.firstIndex() == image.layout().lastIndex() + 1
+                            ? image.with(image.layout().appended(run))
+                            : image.damaged("entry " + run.firstIndex() + " follows entry "
+                                    + image.layout().lastIndex()));
+        }
+    }
+
+    /** A log has lost a frame, which may have been a vote or a truncation. */
+    void lost(FrameList.Owner frame, String how) {
+        hasLostFrames = true;
+        frame.created().ifPresent(id -> add(LogImage.created(frame.log(), id, frame.log())));
+        change(frame.log(), image -> image.damaged(how));
+    }
+
+    /** Replaces an earlier log of the same name, whose deletion was lost. */
+    private void add(LogImage log) {
+        Long earlier = numbers.put(log.id(), log.number());
+        if (earlier != null) {
+            logs.remove(earlier);
+        }
+        logs.put(log.number(), log);
+        used(Math.max(log.number(), log.layout().active().number()));
+    }
+
+    private void remove(long log) {
+        LogImage removed = logs.remove(log);
+        if (removed != null) {
+            numbers.remove(removed.id());
+        }
+    }
+
+    /** A moved snapshot may follow the deletion of its log. */
+    private void change(long log, UnaryOperator<LogImage> change) {
+        logs.computeIfPresent(log, (_, image) -> change.apply(image));
+    }
+
+    private void used(long number) {
+        nextNumber = Math.max(nextNumber, number + 1);
+    }
+}

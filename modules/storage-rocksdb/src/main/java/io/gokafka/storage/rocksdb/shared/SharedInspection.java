@@ -1,0 +1,186 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.LogId;
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.Finding;
+import io.gokafka.api.storage.LogInspection;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.StorageInspection;
+import io.gokafka.api.storage.VerifyListener;
+import io.gokafka.storage.rocksdb.common.RocksSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Looks at a shared log, and changes nothing in its directory. The index is used through a scratch directory with links to the index's tables. So files
+ * that the index lacks are indexed there, as a start would index them.
+ *
+ * <p>For one thread.
+ */
+public final class SharedInspection implements StorageInspection {
+    private final StorageDirectory directory;
+    private final Replay.Result replay;
+    private final Map<LogId, LogImage> logs = new HashMap<>();
+    private final List<Finding> shared;
+    private final Health health = new Health(_ -> {});
+    private final Path scratch;
+    private final Places places;
+    private final Map<Long, String> withLostFiles = new HashMap<>();
+
+    private SharedInspection(
+            StorageDirectory directory,
+            RocksSettings settings,
+            Replay.Result replay,
+            List<Finding> shared,
+            Path scratch)
+            throws IOException {
+        this.directory = directory;
+        this.replay = replay;
+        this.shared = shared;
+        this.scratch = scratch;
+        replay.logs().forEach(log -> logs.put(log.id(), log));
+        SharedFiles files = new SharedFiles(directory.folder(), settings, replay.from());
+        OffsetIndex.Options how =
+                new OffsetIndex.Options(scratch, settings, replay.from().salt(), false);
+        OffsetIndex index = OffsetIndex.open(
+                how, files, health, Runnable::run, replay.from().file());
+        this.places = new Places(
+                replay.chunks(),
+                index,
+                files,
+                _ -> {},
+                new ReadAhead(files.folder(), (file, ranges) -> PageCache.willNeed(file, ranges)));
+    }
+
+    /** @throws CorruptLogException as {@link SharedStorage#open} */
+    public static StorageInspection open(Path path, RocksSettings settings) {
+        StorageDirectory directory = new StorageDirectory(path);
+        try {
+            List<Finding> shared = new ArrayList<>();
+            Checkpoint checkpoint = directory
+                    .read((copy, how) -> shared.add(Finding.damaged(copy, how + "; the next start replaces this copy")))
+                    .orElseThrow(() -> new StorageException(
+                            "there is no checkpoint in " + path + ": no broker has completed a start here"));
+            return open(directory, settings, Replay.run(directory.folder(), checkpoint), shared);
+        } catch (IOException e) {
+            throw new StorageException("cannot read the shared log in " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static SharedInspection open(
+            StorageDirectory directory, RocksSettings settings, Replay.Result replay, List<Finding> shared)
+            throws IOException {
+        Path scratch = Files.createTempDirectory("gokafka-index");
+        SharedInspection inspection = null;
+        try {
+            copyIndex(directory.index(), scratch);
+            inspection = new SharedInspection(directory, settings, replay, shared, scratch);
+            inspection.withLostFiles.putAll(LostFiles.find(inspection.places, replay.logs()));
+            return inspection;
+        } catch (IOException | RuntimeException e) {
+            if (inspection == null) {
+                delete(scratch);
+            } else {
+                inspection.close();
+            }
+            throw e;
+        }
+    }
+
+    /** RocksDB never writes to an existing table, and deleting a link leaves the table. */
+    private static void copyIndex(Path index, Path scratch) throws IOException {
+        for (Path file : Disk.list(index)) {
+            String name = file.getFileName().toString();
+            if (name.endsWith(".sst")) {
+                Files.createSymbolicLink(scratch.resolve(name), file.toAbsolutePath());
+            } else if (name.equals("CURRENT") || name.startsWith("MANIFEST-")) {
+                Files.copy(file, scratch.resolve(name));
+            }
+        }
+    }
+
+    @Override
+    public Set<LogId> list() {
+        return Set.copyOf(logs.keySet());
+    }
+
+    @Override
+    public LogInspection open(LogId id) {
+        LogImage log = find(id);
+        Engine.checkUndamaged(log, withLostFiles);
+        return new SharedLogInspection(
+                log, new LogReader(() -> log, places), replay.from().salt());
+    }
+
+    private LogImage find(LogId id) {
+        LogImage log = logs.get(id);
+        if (log == null) {
+            throw new StorageException("there is no log " + id + " in " + directory.path());
+        }
+        return log;
+    }
+
+    @Override
+    public void verify(LogId id, VerifyListener listener) {
+        LogImage log = find(id);
+        LogReader reader = new LogReader(() -> log, places);
+        report(listener, () -> Engine.checkUndamaged(log, withLostFiles));
+        new LogVerification(log, reader, directory.folder(), listener).run();
+        report(listener, () -> SharedSnapshotStore.load(reader, replay.from().salt(), id));
+    }
+
+    private static void report(VerifyListener listener, Runnable check) {
+        try {
+            check.run();
+        } catch (CorruptLogException e) {
+            listener.found(Finding.damaged(String.valueOf(e.getMessage())));
+        }
+    }
+
+    @Override
+    public void verifyShared(VerifyListener listener) {
+        shared.forEach(listener::found);
+        var _ = places.index().read(database -> {
+            database.verify();
+            return true;
+        });
+        places.index()
+                .firstDamage()
+                .ifPresent(how -> listener.found(Finding.damaged(
+                        directory.index(),
+                        "the index is damaged, and no record is lost by that. Delete this folder, and the next start rebuilds the index: "
+                                + how.replace(
+                                        scratch.toString(), directory.index().toString()))));
+        Path last = directory.folder().file(Place.file(replay.end()));
+        if (replay.end() > Place.startOf(replay.from().file())) {
+            listener.found(Finding.crash(
+                            last,
+                            "the broker did not stop in good order; the next start replays the shared log up to here")
+                    .at(Place.position(replay.end())));
+        }
+    }
+
+    @Override
+    public void close() {
+        health.close();
+        places.readAhead().close();
+        places.index().close();
+        places.files().close();
+        delete(scratch);
+    }
+
+    private static void delete(Path scratch) {
+        try {
+            Disk.empty(scratch);
+            Files.deleteIfExists(scratch);
+        } catch (IOException e) {
+            throw new StorageException("cannot delete " + scratch, e);
+        }
+    }
+}

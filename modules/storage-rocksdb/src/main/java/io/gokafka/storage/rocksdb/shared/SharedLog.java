@@ -1,0 +1,281 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/**
+ * The end of the shared log. Frames of all logs gather in one buffer. A sync writes the buffer, and syncs one file for all those logs.
+ *
+ * <p>A frame takes effect in memory under the lock that gives the frame its place. So the state that a roll sees is the state at the end of the file.
+ *
+ * <p>Safe for use by several threads.
+ */
+final class SharedLog implements AutoCloseable {
+    private static final int BUFFER_BYTES = 1 << 20;
+
+    /** Bounds the memory for the index of a file with tiny batches, and for its {@link FrameList}. */
+    private static final int MAX_ROWS_OF_FILE = 200_000;
+
+    /** Up to this size of a sync, writing zeros ahead saves more time than it takes. */
+    private static final int SMALL_SYNC_BYTES = 16 << 10;
+
+    /** Runs under the lock of appends. */
+    interface RollListener {
+        /** All earlier files are complete, though perhaps not durable. The new file exists. */
+        void began(int file);
+    }
+
+    /**
+     * How the shared log is written.
+     *
+     * @param writesThrough whether each frame goes to the operating system at once, for a broker that acknowledges without a sync
+     */
+    record Options(long salt, long fileBytes, boolean writesThrough) {}
+
+    /** What one sync makes durable. */
+    private record Round(List<AppendedFile> sealed, AppendedFile active, long end, FrameList.Pending frames) {}
+
+    private final LogFolder folder;
+    private final Options options;
+    private final Health health;
+    private final RollListener listener;
+
+    /** Guards the fields up to {@link #written}. */
+    private final ReentrantLock appending = new ReentrantLock();
+
+    private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+    private final List<AppendedFile> sealed = new ArrayList<>();
+    private AppendedFile active;
+    private FrameList.Pending unsynced = new FrameList.Pending();
+    private int rows;
+    private volatile long end;
+
+    /** The buffer begins at this place. */
+    private volatile long written;
+
+    private final ReentrantLock turns = new ReentrantLock();
+    private final Condition syncEnded = turns.newCondition();
+    private boolean isSyncing;
+    private volatile long synced;
+
+    /** @param first an empty file whose name is durable */
+    SharedLog(LogFolder folder, AppendedFile first, Options options, Health health, RollListener listener) {
+        this.folder = folder;
+        this.active = first;
+        this.options = options;
+        this.health = health;
+        this.listener = listener;
+        this.end = Place.startOf(first.number());
+        this.written = end;
+        this.synced = end;
+    }
+
+    /** The place after the last frame. */
+    long end() {
+        return end;
+    }
+
+    /**
+     * Adds a frame.
+     *
+     * @param apply changes the state in memory, and is given the frame's place; must not wait
+     * @return the place after the frame, for {@link #sync}
+     */
+    long append(Frame frame, LongConsumer apply) {
+        return change(() -> {
+            if (Place.position(end) >= options.fileBytes() || rows >= MAX_ROWS_OF_FILE) {
+                beginNextFile();
+            }
+            long place = put(frame);
+            if (options.writesThrough()) {
+                writeBuffer();
+            }
+            apply.accept(place);
+            return end;
+        });
+    }
+
+    /** Completes the active file, unless that file is empty. */
+    void roll() {
+        var _ = change(() -> {
+            if (Place.position(end) > 0) {
+                beginNextFile();
+            }
+            return end;
+        });
+    }
+
+    /** Reads the state in memory between two frames. */
+    <T> T betweenFrames(Supplier<T> read) {
+        appending.lock();
+        try {
+            return read.get();
+        } finally {
+            appending.unlock();
+        }
+    }
+
+    /** Hands the frames before a place to the operating system, so that a reader finds them in their file. */
+    void write(long upTo) {
+        if (written < upTo) {
+            var _ = change(() -> {
+                writeBuffer();
+                return end;
+            });
+        }
+    }
+
+    /** Makes the frames before a place durable. All threads that come during a sync share the next sync. */
+    void sync(long upTo) {
+        health.check();
+        if (synced < upTo && awaitTurn(upTo)) {
+            try {
+                syncRound();
+            } finally {
+                endTurn();
+            }
+        }
+    }
+
+    /** Makes all frames so far durable. */
+    void sync() {
+        sync(end);
+    }
+
+    /** False when another thread's sync has reached the place. */
+    private boolean awaitTurn(long upTo) {
+        turns.lock();
+        try {
+            while (isSyncing && synced < upTo) {
+                syncEnded.awaitUninterruptibly();
+            }
+            if (synced >= upTo) {
+                return false;
+            }
+            isSyncing = true;
+            return true;
+        } finally {
+            turns.unlock();
+        }
+    }
+
+    private void endTurn() {
+        turns.lock();
+        try {
+            isSyncing = false;
+            syncEnded.signalAll();
+        } finally {
+            turns.unlock();
+        }
+    }
+
+    private void syncRound() {
+        Round round = change(this::endRound);
+        try {
+            for (AppendedFile file : round.sealed()) {
+                file.sync();
+            }
+            if (!round.sealed().isEmpty()) {
+                folder.sync();
+            }
+            round.active().sync();
+            round.active().noteSynced(round.frames().encode(synced, round.end(), options.salt()));
+            synced = round.end();
+        } catch (IOException | RuntimeException | Error e) {
+            throw health.fail("cannot sync the shared log in " + folder.path(), e);
+        } finally {
+            round.sealed().forEach(AppendedFile::close);
+        }
+    }
+
+    private Round endRound() throws IOException {
+        writeBuffer();
+        if (end - synced <= SMALL_SYNC_BYTES) {
+            active.writeAhead(Place.position(end), options.fileBytes());
+        }
+        Round round = new Round(List.copyOf(sealed), active, end, unsynced);
+        sealed.clear();
+        unsynced = new FrameList.Pending();
+        return round;
+    }
+
+    /** Any failure may leave half a frame in the buffer or in the file, so any failure fails all logs. */
+    private <T> T change(Disk.Operation<T> change) {
+        appending.lock();
+        try {
+            health.check();
+            try {
+                return change.run();
+            } catch (IOException | RuntimeException | Error e) {
+                throw health.fail("cannot write to the shared log in " + folder.path(), e);
+            }
+        } finally {
+            appending.unlock();
+        }
+    }
+
+    private long put(Frame frame) throws IOException {
+        long place = end;
+        FrameHeader header = frame.header(synced);
+        put(header.encode(options.salt(), place));
+        for (ByteBuffer part : frame.body()) {
+            put(part);
+        }
+        unsynced.add(place, frame);
+        rows += Math.max(1, frame.entries());
+        end = place + header.frameSize();
+        return place;
+    }
+
+    private void put(ByteBuffer bytes) throws IOException {
+        for (int at = bytes.position(); at < bytes.limit(); ) {
+            if (!buffer.hasRemaining()) {
+                writeBuffer();
+            }
+            int count = Math.min(bytes.limit() - at, buffer.remaining());
+            buffer.put(buffer.position(), bytes, at, count).position(buffer.position() + count);
+            at += count;
+        }
+    }
+
+    private void writeBuffer() throws IOException {
+        if (buffer.position() > 0) {
+            active.write(buffer.flip(), Place.position(written));
+            written += buffer.limit();
+            buffer.clear();
+        }
+    }
+
+    /** The next sync makes the old file and the new file's name durable, so an append does not wait for the disk. */
+    private void beginNextFile() throws IOException {
+        var _ = put(Frame.END);
+        writeBuffer();
+        AppendedFile next = AppendedFile.create(folder, Math.incrementExact(active.number()));
+        sealed.add(active);
+        active = next;
+        rows = 0;
+        end = Place.startOf(next.number());
+        written = end;
+        listener.began(next.number());
+    }
+
+    /** Waits for a running sync, and syncs nothing. The {@link Health} is closed before. */
+    @Override
+    public void close() {
+        var _ = awaitTurn(Long.MAX_VALUE);
+        appending.lock();
+        try {
+            sealed.forEach(AppendedFile::close);
+            active.close();
+        } finally {
+            appending.unlock();
+            endTurn();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.LogId;
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Storage;
+import io.gokafka.api.storage.StorageContext;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.storage.support.OpenStores;
+import io.gokafka.storage.rocksdb.common.RocksSettings;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+
+/**
+ * The logs of one broker in a shared log. A failed write fails all logs. If space, files or memory ran out, the next log that is opened or deleted starts
+ * the storage anew, as after a crash. Logs that were open stay failed until they are closed and opened again.
+ *
+ * <p>Safe for use by several threads.
+ */
+public final class SharedStorage implements Storage {
+    private final Engine.Options options;
+    private final List<Consumer<StorageException>> listeners = new CopyOnWriteArrayList<>();
+    private final OpenStores<ReplicaStore> stores = new OpenStores<>();
+    private final ReentrantLock restarting = new ReentrantLock();
+    private volatile Engine engine;
+
+    /** Guarded by {@link #restarting}. */
+    private boolean isOver;
+
+    SharedStorage(Engine.Options options) {
+        this.options = options;
+        this.engine = Engine.open(options, this::failed);
+    }
+
+    /**
+     * Opens the storage in a directory, or creates the storage there.
+     *
+     * @param writesThrough whether each append goes to the operating system at once
+     * @throws CorruptLogException when damage may have touched any log
+     */
+    public static Storage open(StorageContext context, RocksSettings settings, boolean writesThrough) {
+        return new SharedStorage(new Engine.Options(
+                new StorageDirectory(context.directory()),
+                settings,
+                context.clock(),
+                writesThrough,
+                true,
+                (file, ranges) -> PageCache.willNeed(file, ranges)));
+    }
+
+    private void failed(StorageException why) {
+        listeners.forEach(listener -> listener.accept(why));
+    }
+
+    @Override
+    public void onFailure(Consumer<StorageException> listener) {
+        listeners.add(listener);
+    }
+
+    /** For tests. */
+    Engine engine() {
+        return engine;
+    }
+
+    /** The engine, which has not failed, or has failed for good. */
+    private Engine working() {
+        restarting.lock();
+        try {
+            if (!isOver && engine.health().lacksSomething()) {
+                engine.close();
+                engine = Engine.open(options, this::failed); // after a failure here, the next call tries again
+            }
+            return engine;
+        } catch (CorruptLogException e) {
+            isOver = true;
+            failed(e);
+            throw new StorageException("the shared log is damaged, and with it all logs: " + e.getMessage());
+        } finally {
+            restarting.unlock();
+        }
+    }
+
+    @Override
+    public Set<LogId> list() {
+        return engine.list();
+    }
+
+    @Override
+    public ReplicaStore open(LogId id, LogConfig config) {
+        return stores.open(id, onClose -> working().open(id, config, onClose));
+    }
+
+    @Override
+    public void delete(LogId id) {
+        stores.runWhileClosed(id, () -> working().delete(id));
+    }
+
+    @Override
+    public boolean canCompact() {
+        return true;
+    }
+
+    @Override
+    public void close() {
+        try {
+            stores.close();
+        } finally {
+            restarting.lock();
+            try {
+                isOver = true;
+                engine.close();
+            } finally {
+                restarting.unlock();
+            }
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Makes the disk hold exactly what a {@link Replay} has found, durably. Each step may be repeated after a crash. */
+final class TailRepair {
+    private static final int COPY_BYTES = 256 << 10;
+
+    private TailRepair() {}
+
+    static void run(LogFolder folder, Replay.Result replay) throws IOException {
+        int last = Place.file(replay.end());
+        for (int file : folder.files().tailSet(Place.file(replay.synced()))) {
+            if (file > last) {
+                Files.delete(folder.file(file));
+            } else {
+                long from = file == Place.file(replay.synced()) ? Place.position(replay.synced()) : 0;
+                long to = file == last ? Place.position(replay.end()) : Long.MAX_VALUE;
+                var _ = Disk.uninterruptibly(() -> writeAgain(folder.file(file), from, to));
+            }
+        }
+        folder.deleteTemporaryFiles();
+        folder.sync();
+    }
+
+    /**
+     * Cuts a file, and writes its unsynced end again. A sync alone would not do: after a failed sync, Linux takes the pages for clean, although the disk
+     * lacks them.
+     */
+    private static long writeAgain(Path file, long from, long to) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            long length = Math.min(to, channel.size());
+            channel.truncate(length);
+            ByteBuffer bytes = ByteBuffer.allocate(COPY_BYTES);
+            for (long at = from; at < length; at += COPY_BYTES) {
+                Disk.write(channel, bytes.slice(0, Disk.read(channel, bytes, at)), at);
+            }
+            channel.force(true);
+            return length;
+        }
+    }
+}

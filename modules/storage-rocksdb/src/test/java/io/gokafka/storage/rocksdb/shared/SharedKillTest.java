@@ -1,0 +1,19 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.storage.rocksdb.RocksStorageProvider;
+import io.gokafka.tck.storage.KillContract;
+
+/** A process that writes small files is killed, again and again, while its own threads write checkpoints and the index. */
+class SharedKillTest extends KillContract {
+    @Override
+    protected StorageProvider provider() {
+        return new RocksStorageProvider();
+    }
+
+    @Override
+    protected Settings settings() {
+        return SteppedProvider.settings("8KiB");
+    }
+}
