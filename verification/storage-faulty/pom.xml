@@ -36,6 +36,11 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-storage-rocksdb</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-tck</artifactId>
       <scope>test</scope>
     </dependency>
@@ -62,7 +67,7 @@
             <phase>none</phase>
           </execution>
           <execution>
-            <!-- Plugins do not see each other, so the folder has a storage-file of its own. -->
+            <!-- Plugins do not see each other, so the folder has storages of its own. -->
             <id>plugin-folder</id>
             <phase>package</phase>
             <goals>

@@ -2,7 +2,7 @@ import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.storage.faulty.FaultyStorageProvider;
 
 /**
- * For tests only: the {@code file} storage on a disk that loses power, is full, slow or broken, chosen by {@code
+ * For tests only: the storage {@code file} or {@code rocksdb} on a disk that loses power, is full, slow or broken, chosen by {@code
  * storage=faulty}. Exported is what a fault harness uses.
  */
 module io.gokafka.storage.faulty {

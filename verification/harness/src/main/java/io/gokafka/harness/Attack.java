@@ -70,7 +70,7 @@ final class Attack {
         this.seed = seed;
         Schedule schedule = options.isPipeline()
                 ? new Schedule(List.of()) // each round draws its own
-                : Schedule.of(seed, options.duration, options.storage().possible(faults));
+                : Schedule.of(seed, options.duration, faults);
         Path folder = options.directory.toAbsolutePath().resolve("seed-" + seed);
         this.evidence = new Evidence(seed, schedule, faults, history, folder, options.keep);
     }
@@ -81,7 +81,7 @@ final class Attack {
         try (Watchdog _ = Watchdog.of("seed " + seed, options.duration.plus(PATIENCE), evidence::writeUnended);
                 Network network = environment.network()) {
             progress.accept("attack: seed " + seed + ", faults for " + options.duration.toSeconds() + " s, "
-                    + setup.flags() + ", " + network.name() + environment.why() + storageLimits());
+                    + setup.flags() + ", " + network.name() + environment.why());
             Layout layout = environment.layout(
                     evidence.folder(), number -> options.storage().isInRocksDb(number, seed), setup, settings());
             if (setup.tls()) {
@@ -134,11 +134,6 @@ final class Attack {
             progress.accept("attack: SKIPPED: the producers on librdkafka, as " + Librdkafka.MISSING);
         }
         return program;
-    }
-
-    private String storageLimits() {
-        String limits = options.storage().limits();
-        return limits.isEmpty() ? "" : ", " + limits;
     }
 
     /** Under load the spare broker's start could take all the time that the moves have. */

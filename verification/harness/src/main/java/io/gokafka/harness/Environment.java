@@ -36,17 +36,6 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
 
     private static final String IN_ROCKSDB = "storage=rocksdb";
 
-    /** Little memory, so that tables and blobs are written and merged within a run. */
-    private static final NodeStorage ROCKSDB = new NodeStorage(
-            "rocksdb",
-            List.of(
-                    IN_ROCKSDB,
-                    "storage.rocksdb.memory=16MiB",
-                    "storage.rocksdb.write-buffers=4MiB",
-                    "storage.rocksdb.max-wal=4MiB",
-                    "storage.rocksdb.min-blob=512B"),
-            false);
-
     /** @throws IllegalArgumentException when the machine has not what the options ask for */
     static Environment of(Options options) {
         boolean namespaces = Boolean.getBoolean("gokafka.harness.namespaces");
@@ -96,20 +85,19 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
     }
 
     /**
-     * Brokers whose clocks can be made to fail, and the disks of those that are not in RocksDB, with small segments and a small journal.
+     * Brokers whose clocks can be made to fail, and whose disks can too, with small segments, a small journal and small shared files.
      * They live for a minute at most: the second compiler would take more of a small machine than it gives back.
      *
      * @param further settings of all brokers, as {@code key=value}
      */
     Layout layout(Path folder, IntPredicate inRocksDb, Setup setup, List<String> further) {
-        NodeStorage files = new NodeStorage(
-                "file",
-                List.of(
-                        "storage=faulty",
-                        "storage.file.verify-sealed=true",
-                        "storage.file.journal=1MiB",
-                        "plugin-dirs=" + root.resolve("verification/storage-faulty/target/plugin")),
-                true);
+        NodeStorage files = onFaultyDisk("file", "storage.file.verify-sealed=true", "storage.file.journal=1MiB");
+        NodeStorage rocksDb = onFaultyDisk(
+                "rocksdb",
+                "storage.rocksdb.memory=16MiB",
+                "storage.rocksdb.write-buffers=4MiB",
+                "storage.rocksdb.max-wal=1MiB",
+                "storage.rocksdb.file-size=256KiB");
         String processors =
                 setup.processors() == Setup.OF_THE_MACHINE ? "" : " -XX:ActiveProcessorCount=" + setup.processors();
         Map<String, String> variables = new HashMap<>(Map.of(
@@ -122,6 +110,15 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
                         .flatMap(List::stream)
                         .toList(),
                 variables,
-                number -> inRocksDb.test(number) ? ROCKSDB : files);
+                number -> inRocksDb.test(number) ? rocksDb : files);
+    }
+
+    private NodeStorage onFaultyDisk(String plugin, String... settings) {
+        Stream<String> faulty = Stream.of(
+                "storage=faulty",
+                "storage.faulty.inner=" + plugin,
+                "plugin-dirs=" + root.resolve("verification/storage-faulty/target/plugin"));
+        return new NodeStorage(
+                plugin, Stream.concat(faulty, Stream.of(settings)).toList(), true);
     }
 }

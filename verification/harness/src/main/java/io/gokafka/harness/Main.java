@@ -30,7 +30,6 @@ public final class Main {
             commander.parse(args);
             options.check();
             faults = Faults.named(options.faults);
-            checkPossible(options, faults);
         } catch (ParameterException | IllegalArgumentException e) {
             System.err.println("attack: " + e.getMessage());
             return USAGE;
@@ -50,14 +49,6 @@ public final class Main {
         return options.dryRun ? print(options, faults, first) : attack(options, faults, first);
     }
 
-    private static void checkPossible(Options options, List<Fault> faults) {
-        if (!faults.isEmpty() && options.storage().possible(faults).isEmpty()) {
-            throw new ParameterException(
-                    "nothing of --faults " + options.faults
-                            + " can be done to brokers with storage=rocksdb, which do their own I/O; use --storage file or mixed");
-        }
-    }
-
     private static int measure(Options options) {
         try {
             new Outages(options, System.out::println).run();
@@ -74,9 +65,7 @@ public final class Main {
     private static int print(Options options, List<Fault> faults, long first) {
         for (long seed = first; seed < first + options.seeds; seed++) {
             System.out.println("seed " + seed + ": " + setup(options, seed).flags());
-            Schedule.of(seed, options.duration, options.storage().possible(faults))
-                    .items()
-                    .forEach(i -> System.out.println("  " + i));
+            Schedule.of(seed, options.duration, faults).items().forEach(i -> System.out.println("  " + i));
         }
         return 0;
     }

@@ -114,7 +114,7 @@ final class PipelineAttack {
 
     /** Faults of the brokers, and one of each kind of application. */
     private Schedule schedule(Applications applications, long millis, Random random) {
-        List<Fault> kinds = options.storage().possible(evidence.faults());
+        List<Fault> kinds = evidence.faults();
         List<Schedule.Item> items = new ArrayList<>(
                 Schedule.of(random.nextLong(), Duration.ofMillis(millis), kinds).items());
         if (!kinds.isEmpty()) {

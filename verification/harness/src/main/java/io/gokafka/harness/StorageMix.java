@@ -1,8 +1,6 @@
 package io.gokafka.harness;
 
 import com.beust.jcommander.ParameterException;
-import io.gokafka.harness.fault.Fault;
-import java.util.List;
 
 /** Which of the brokers of a run keep their logs in RocksDB. */
 enum StorageMix {
@@ -29,22 +27,6 @@ enum StorageMix {
             case FILE -> false;
             case ROCKSDB -> true;
             case MIXED -> Math.floorMod(number + seed, 2) == 0;
-        };
-    }
-
-    /** The faults that can happen to one broker at least: nothing can be put between RocksDB and its files. */
-    List<Fault> possible(List<Fault> faults) {
-        return this == ROCKSDB
-                ? faults.stream().filter(fault -> !fault.isBelowStorage()).toList()
-                : faults;
-    }
-
-    /** What cannot happen to some brokers, for people; empty when all can happen to all. */
-    String limits() {
-        return switch (this) {
-            case FILE -> "";
-            case ROCKSDB -> "all in RocksDB, whose disks lose no power and are not full, slow or failing";
-            case MIXED -> "power is lost, and disks are full, slow or failing, on brokers with storage=file alone";
         };
     }
 }

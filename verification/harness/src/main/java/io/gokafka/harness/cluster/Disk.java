@@ -61,14 +61,6 @@ public final class Disk {
         return misbehaving;
     }
 
-    /**
-     * Whether a replica whose log {@link #damage} has hit gets everything from the others by itself. Of a database it may as well be
-     * the database that is hit, with all replicas at once, and that does not start.
-     */
-    public boolean isRepairable() {
-        return !plugin().equals("rocksdb");
-    }
-
     /** Whether it was made full, and is still. */
     boolean isFull() {
         return full;
@@ -82,7 +74,7 @@ public final class Disk {
     /** The power failed, and the broker is dead: of what it had not synced, the seed decides what is there. */
     public String losePower(long seed) throws IOException {
         if (!isFaulty()) {
-            return "the process alone died, as nothing can be put below RocksDB";
+            return "the process alone died, as its disk has no faults";
         }
         if (!Files.exists(layout.journal(id).resolve("root"))) {
             return "it had no data yet";
@@ -117,18 +109,19 @@ public final class Disk {
 
     private Damage damageOfFiles(long seed) throws IOException {
         return plugin().equals("rocksdb")
-                ? Damage.ofFiles(databaseFiles(), seed)
+                ? Damage.ofFiles(sharedFiles(), seed)
                 : new Damage(storage(), logs(), Damage.Segments.ANY, seed);
     }
 
-    /** The database's tables, blobs and write-ahead log. */
-    private List<Path> databaseFiles() throws IOException {
-        Path database = storage().resolve("db");
-        if (!Files.isDirectory(database)) {
+    /** The shared log, its checkpoints and its index. */
+    private List<Path> sharedFiles() throws IOException {
+        if (!Files.isDirectory(storage())) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(database)) {
-            return files.filter(file -> file.toString().matches(".*\\.(sst|blob|log)"))
+        try (Stream<Path> files = Files.walk(storage())) {
+            return files.filter(
+                            file -> file.toString().matches(".*(\\.(sst|log|moved)|checkpoint\\.[12]|MANIFEST-[0-9]+)"))
+                    .sorted()
                     .toList();
         }
     }

@@ -34,7 +34,7 @@ final class DamagedDisk implements Fault.Ongoing {
     private DamagedDisk(World world, Node node, Random random) {
         this.world = world;
         this.node = node;
-        this.emptied = random.nextBoolean() || !node.disk().isRepairable();
+        this.emptied = random.nextBoolean();
         this.damaging = Background.start("damage", () -> damage(random));
     }
 

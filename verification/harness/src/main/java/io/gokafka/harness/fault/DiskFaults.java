@@ -27,7 +27,7 @@ final class DiskFaults {
     }
 
     private static Fault misbehaving(String name, String description, Effect effect, Misbehaviour misbehaviour) {
-        return new BelowStorage(new OnNode(name, description, World::anyActiveOnFaultyDisk, (world, node, random) -> {
+        return new OnNode(name, description, World::anyActiveOnFaultyDisk, (world, node, random) -> {
             String[] pairs = misbehaviour.draw(random);
             Optional<Excuse> excuse = excuse(node, effect);
             node.disk().misbehave(pairs);
@@ -35,7 +35,7 @@ final class DiskFaults {
                 node.disk().misbehave();
                 excuse.ifPresent(e -> recover(world, node, effect, e));
             });
-        }));
+        });
     }
 
     private static Optional<Excuse> excuse(Node node, Effect effect) throws IOException {

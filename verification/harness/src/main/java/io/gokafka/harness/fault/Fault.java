@@ -13,11 +13,6 @@ public interface Fault {
     /** For people, in one line. */
     String description();
 
-    /** Whether it is done between a storage and its files: brokers with {@code storage=rocksdb} have nothing there. */
-    default boolean isBelowStorage() {
-        return false;
-    }
-
     /**
      * How long it lasts, if that is not drawn. The run is not healed before its end; so it happens in few runs, and once, and it goes
      * on after the others.

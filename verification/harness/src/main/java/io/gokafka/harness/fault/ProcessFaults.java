@@ -145,9 +145,8 @@ final class ProcessFaults {
                         (w, r) -> w.scout().aCoordinator(r)),
                 new KillMany("kill-some", "SIGKILL of one or more at once", false),
                 new KillMany("kill-all", "SIGKILL of all brokers at once", true),
-                new BelowStorage(
-                        new PowerLossOf("power-loss", "power loss of one or more: what was not synced is gone", false)),
-                new BelowStorage(new PowerLossOf("power-loss-all", "power loss of all brokers at once", true)),
+                new PowerLossOf("power-loss", "power loss of one or more: what was not synced is gone", false),
+                new PowerLossOf("power-loss-all", "power loss of all brokers at once", true),
                 new OnNode(
                         "pause",
                         "SIGSTOP of a leader, at times of a follower, SIGCONT later: a stale leader returns",

@@ -7,6 +7,7 @@ import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.api.storage.StorageUse;
 import io.gokafka.faultydisk.Faults;
 import io.gokafka.faultydisk.FaultyDisk;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** The storage named {@code faulty}: the {@code file} storage of the same plugin folder, with its settings, on a faulty disk. */
+/** The storage named {@code faulty}: another storage of the same plugin folder, with its settings, on a faulty disk. */
 public final class FaultyStorageProvider implements StorageProvider {
     static final ConfigKey<String> JOURNAL = ConfigKey.text(
             "storage.faulty.journal",
@@ -28,7 +29,8 @@ public final class FaultyStorageProvider implements StorageProvider {
             "",
             "File that says what is wrong with the disk at the moment; it need not exist. Without this setting, nothing is.");
 
-    private static final String INNER = "file";
+    static final ConfigKey<String> INNER = ConfigKey.text(
+            "storage.faulty.inner", "file", "The storage that is put on the faulty disk: file or rocksdb.");
 
     /** Does nothing: for the service loader. */
     public FaultyStorageProvider() {}
@@ -40,17 +42,23 @@ public final class FaultyStorageProvider implements StorageProvider {
 
     @Override
     public List<ConfigKey<?>> settings() {
-        List<ConfigKey<?>> keys = new ArrayList<>(List.of(JOURNAL, CONTROL));
-        keys.addAll(inner().settings());
+        List<ConfigKey<?>> keys = new ArrayList<>(List.of(JOURNAL, CONTROL, INNER));
+        keys.addAll(named("file").settings());
+        keys.addAll(named("rocksdb").settings());
         return keys;
     }
 
     @Override
     public Storage open(StorageContext context) {
+        return open(context, StorageUse.SYNCED);
+    }
+
+    @Override
+    public Storage open(StorageContext context, StorageUse use) {
         try {
             FaultyDisk disk = FaultyDisk.open(context.directory(), options(context.settings()));
             StorageContext onDisk = new StorageContext(disk.root(), context.settings(), context.clock());
-            return new FaultyStorage(inner().open(onDisk), disk);
+            return new FaultyStorage(named(context.settings().get(INNER)).open(onDisk, use), disk);
         } catch (IOException e) {
             throw new StorageException("cannot open the faulty disk of " + context.directory(), e);
         }
@@ -64,7 +72,7 @@ public final class FaultyStorageProvider implements StorageProvider {
         return control.isEmpty() ? options : options.withFaults(Faults.controlledBy(Path.of(control)));
     }
 
-    private static StorageProvider inner() {
+    private static StorageProvider named(String name) {
         Module module = FaultyStorageProvider.class.getModule();
         // On the class path, as in tests, there is no layer.
         ServiceLoader<StorageProvider> found = module.getLayer() == null
@@ -72,9 +80,9 @@ public final class FaultyStorageProvider implements StorageProvider {
                 : ServiceLoader.load(module.getLayer(), StorageProvider.class);
         return found.stream()
                 .map(ServiceLoader.Provider::get)
-                .filter(provider -> provider.name().equals(INNER))
+                .filter(provider -> provider.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new ConfigException(
-                        "storage 'faulty' needs the jar of storage '" + INNER + "' in its own plugin folder"));
+                        "storage 'faulty' needs the jar of storage '" + name + "' in its own plugin folder"));
     }
 }

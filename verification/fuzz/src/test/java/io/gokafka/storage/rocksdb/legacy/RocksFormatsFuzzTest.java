@@ -1,4 +1,4 @@
-package io.gokafka.storage.rocksdb;
+package io.gokafka.storage.rocksdb.legacy;
 
 import static io.gokafka.fuzz.Bytes.hex;
 
@@ -7,6 +7,7 @@ import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.TermStart;
 import io.gokafka.fuzz.Bytes;
 import io.gokafka.fuzz.Fuzz;
+import io.gokafka.storage.rocksdb.common.RecordFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
